@@ -7,6 +7,7 @@ import io.vertikv.txn.lease.RetentionLeases;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -23,6 +24,8 @@ public abstract class BufferedTx extends AbstractTx {
   private final SortedWrites written = new SortedWrites();
   /** Keys that were written again since the last savepoint: {@link #undo} has what they held there. */
   private Set<Bytes> rewritten = new HashSet<>();
+  /** Keys that had a value from this transaction when they were deleted, alone or with a range. */
+  private final Set<Bytes> deletedOwn = new LinkedHashSet<>();
   private final List<Reminder> reminders = new ArrayList<>();
   private long[] counts = new long[0];
   /** Of what was there before: what was written later into such a range stays. */
@@ -71,6 +74,14 @@ public abstract class BufferedTx extends AbstractTx {
     return all;
   }
 
+  /** The keys that it has given a value and left absent. {@link #written} does not show that, but whoever watches them must learn it. */
+  public final List<byte[]> cameAndWent() {
+    if (deletedOwn.isEmpty()) return List.of();
+    return deletedOwn.stream().map(Bytes::array).filter(key -> !isValue(written.get(key))).toList();
+  }
+
+  private static boolean isValue(byte[] own) { return own != null && own != DELETED; }
+
   /** Before the first write: many rows with rising keys may follow. */
   protected final void expectLoad() {
     written.packFromHere();
@@ -111,6 +122,7 @@ public abstract class BufferedTx extends AbstractTx {
   /** The next run begins with nothing written. */
   protected final void clear() {
     written.clear();
+    deletedOwn.clear();
     endUndoSteps();
     reminders.clear();
     counts = new long[0];
@@ -172,27 +184,33 @@ public abstract class BufferedTx extends AbstractTx {
   public final void put(byte[] key, byte[] value) { write(key, value); }
 
   @Override
-  public final void delete(byte[] key) { write(key, DELETED); }
+  public final void delete(byte[] key) {
+    if (isValue(write(key, DELETED))) noteDeletedOwn(key);
+  }
 
-  private void write(byte[] key, byte[] value) {
+  private void noteDeletedOwn(byte[] key) {
+    Bytes name = Bytes.of(key);
+    if (deletedOwn.add(name)) undo.add(() -> deletedOwn.remove(name));
+  }
+
+  /** Returns what was written there before, or null. */
+  private byte[] write(byte[] key, byte[] value) {
     spend(1);
     // A block that changes with each of a thousand entries would otherwise be kept, and counted, in a thousand versions.
-    if (!rewritten.isEmpty() && rewritten.contains(Bytes.of(key))) {
-      written.put(key, value);
-      return;
-    }
+    if (!rewritten.isEmpty() && rewritten.contains(Bytes.of(key))) return written.put(key, value);
     writes(key, value);
     byte[] before = written.put(key, value);
     if (before == null && written.isRising()) {
       if (!undoesRising) undo.add(() -> written.tree().tailMap(key, true).clear());
       undoesRising = true;
-      return;
+      return null;
     }
     if (before != null) rewritten.add(Bytes.of(key));
     undo.add(() -> {
       if (before == null) written.tree().remove(key);
       else written.put(key, before);
     });
+    return before;
   }
 
   @Override
@@ -294,6 +312,9 @@ public abstract class BufferedTx extends AbstractTx {
     NavigableMap<byte[], byte[]> before = new TreeMap<>(part);
     part.clear();
     undo.add(() -> written.tree().putAll(before));
+    before.forEach((key, value) -> {
+      if (isValue(value)) noteDeletedOwn(key);
+    });
   }
 
   /** For what else a transaction collects. */

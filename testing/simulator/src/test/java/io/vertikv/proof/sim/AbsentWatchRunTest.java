@@ -23,6 +23,9 @@ class AbsentWatchRunTest {
   private static final long STORE = 1;
   private static final byte[] HEADER = new Key(0, "a".getBytes(UTF_8)).header();
   private static final WireReply ABORTED = new WireReply.Nil();
+  /** More than a leader keeps. */
+  private static final String MANY_KEYS = IntStream.range(0, 6_000).mapToObj(i -> "{a}" + i)
+      .collect(Collectors.joining(" "));
 
   /** Where WATCH and EXEC run. */
   enum Path {
@@ -43,7 +46,22 @@ class AbsentWatchRunTest {
     }
   }
 
-  private final QuietCluster quiet = new QuietCluster(4);
+  /** A transaction that creates the key a, and leaves it absent. */
+  enum Visit {
+    ONE_REGION("MULTI;SET a 1;DEL a;EXEC"),
+    WORKER("MULTI;" + Path.WORKER.block + ";EXEC"),
+    TWO_REGIONS("MULTI;SET a 1;SET b 1;DEL a;EXEC"),
+    OPEN("BEGIN;DEL a;SET a 1;DEL a;COMMIT"),
+    DELEGATED("REPLAY copy  done 0 3 SET a 1 0 2 DEL a 0 3 SET b 1"),
+    FLUSH("MULTI;SET a 1;FLUSHALL;EXEC"),
+    DELETE_AND_FLUSH("MULTI;SET a 1;DEL a;FLUSHDB;EXEC");
+
+    final String commands;
+
+    Visit(String commands) { this.commands = commands; }
+  }
+
+  private QuietCluster quiet = new QuietCluster(4);
 
   @AfterEach
   void closeStores() { quiet.close(); }
@@ -61,6 +79,11 @@ class AbsentWatchRunTest {
 
   private void run(String commands) {
     for (String command : commands.split(";")) quiet.ask(STORE, command);
+  }
+
+  private void run(Visit visit) {
+    for (WireReply reply : quiet.send(STORE, List.of(visit.commands.split(";"))).await())
+      assertFalse(reply instanceof WireReply.Failure, reply::toString);
   }
 
   /** A flush empties the cache of each region, also if it is of another database. */
@@ -124,10 +147,50 @@ class AbsentWatchRunTest {
     assertEquals(ABORTED, exec(watcher, Path.ONE_REGION));
   }
 
-  @Test
-  void aKeyThatCameAndWentWithinOneTransactionAbortsTheBlock() {
+  @ParameterizedTest
+  @EnumSource
+  void aKeyThatCameAndWentWithinOneTransactionAbortsTheBlock(Visit visit) {
     Pipeline watcher = watch("a");
-    quiet.send(STORE, List.of("MULTI", "SET a 1", "SET b 1", "DEL a", "EXEC")).await();
+    run(visit);
+    assertEquals(ABORTED, exec(watcher, Path.ONE_REGION));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anExpiredKeyThatCameAndWentWithinOneTransactionAbortsTheBlock(Visit visit) {
+    run("SET a 1 PX 1");
+    quiet.pass(2);
+    Pipeline watcher = watch("a");
+    run(visit);
+    assertEquals(ABORTED, exec(watcher, Path.ONE_REGION));
+  }
+
+  @Test
+  void aKeyThatOneBlockHasMadeAndFlushedInTheOnlyRegionAbortsTheBlock() {
+    quiet.close();
+    quiet = new QuietCluster(1);
+    Pipeline watcher = watch("a");
+    run(Visit.FLUSH);
+    assertEquals(ABORTED, exec(watcher, Path.ONE_REGION));
+  }
+
+  @Test
+  void keysThatABlockWritesAroundAFlushEndAsItHasLeftThem() {
+    run("MSET a 0 b 0 c 0");
+    quiet.send(STORE, List.of("MULTI;MSET a 1 b 1;SELECT 1;SET c 1;FLUSHDB;SELECT 0;DEL a;EXEC".split(";"))).await();
+    assertEquals(new WireReply.Items(List.of(new WireReply.Nil(), new WireReply.Text("1"), new WireReply.Text("0"))),
+        quiet.ask(STORE, "MGET a b c"));
+    quiet.send(STORE, List.of("MULTI;MSET a 2 b 2 c 2;FLUSHALL;SET b 3;EXEC".split(";"))).await();
+    assertEquals(new WireReply.Items(List.of(new WireReply.Nil(), new WireReply.Text("3"), new WireReply.Nil())),
+        quiet.ask(STORE, "MGET a b c"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"WORKER", "TWO_REGIONS", "DELEGATED"})
+  void aForgottenKeyThatCameAndWentWithinOneTransactionAbortsTheBlock(Visit visit) {
+    Pipeline watcher = watch("a");
+    watch(MANY_KEYS);
+    run(visit);
     assertEquals(ABORTED, exec(watcher, Path.ONE_REGION));
   }
 
@@ -144,7 +207,7 @@ class AbsentWatchRunTest {
 
   @Test
   void aWatchOfMoreKeysThanALeaderKeepsMissesNone() {
-    String keys = IntStream.range(0, 6_000).mapToObj(i -> "{a}" + i).collect(Collectors.joining(" ")) + " b";
+    String keys = MANY_KEYS + " b";
     assertInstanceOf(WireReply.Items.class, exec(watch(keys), Path.ONE_REGION));
     Pipeline watcher = watch(keys);
     run("SET {a}0 1;DEL {a}0");

@@ -6,7 +6,6 @@ import io.vertikv.redis.type.Numbers;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -165,14 +164,6 @@ enum KnownDifferences {
           && sinceWatch(earlier).anyMatch(
               name -> name.matches("XGROUP|XREADGROUP|XACK(DEL)?|X(AUTO)?CLAIM|XSETID|XNACK|XCFGSET|XIDMPRECORD"));
     }
-  },
-  /** A watched key that one block or script has made and flushed has left no trace. */
-  WATCHED_AND_FLUSHED {
-    @Override
-    boolean explains(List<TestCommand> earlier, String command, Value redis, Value other) {
-      return command.equals("EXEC") && redis.type() == Value.NULL && !other.isError()
-          && sinceWatch(earlier).anyMatch(FLUSHES::contains);
-    }
   };
 
   private static final String FRACTION = "\\d+\\.\\d{8,}(e[-+]\\d+)?";
@@ -181,7 +172,6 @@ enum KnownDifferences {
   private static final String NO_KEY_PERMISSION = ".*o permissions to access .*key( script: .*)?";
   private static final String COUNT_FIRST = "(?i)[LZ]MPOP|[SZ]INTERCARD|Z(UNION|INTER|DIFF)";
   private static final String COUNT_SECOND = "(?i)B[LZ]MPOP|Z(UNION|INTER|DIFF)STORE|(EVAL|EVALSHA|FCALL)(_RO)?";
-  private static final Set<String> FLUSHES = Set.of("FLUSHALL", "FLUSHDB");
 
   /** @param earlier whatever was sent before it in the round, by whomever; then the request itself */
   abstract boolean explains(List<TestCommand> earlier, String command, Value redis, Value other);

@@ -4,7 +4,6 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.Announcement;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.DelegatedCommand;
-import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.UnitCondition;
@@ -103,13 +102,7 @@ final class PrewritePlan {
   }
 
   private void distribute(Map<Bytes, Part> byUnit) {
-    for (OverlayCursor.Entry entry : tx.written()) {
-      List<Effects.Write> writes = partOf(entry.key(), byUnit).writes;
-      // A region ignores the deletion of an absent key, but whoever watches this one must find that it came and went.
-      byte[] created = entry.value() == null ? tx.access().createdValue(entry.key()) : null;
-      if (created != null) writes.add(new Effects.Write(entry.key(), created));
-      writes.add(new Effects.Write(entry.key(), entry.value()));
-    }
+    for (Effects.Write write : Effects.writesOf(tx, home.units())) partOf(write.key(), byUnit).writes.add(write);
     for (BufferedTx.Reminder reminder : tx.reminders()) partOf(reminder.key(), byUnit).reminders.add(reminder);
   }
 

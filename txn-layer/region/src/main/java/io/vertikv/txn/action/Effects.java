@@ -3,11 +3,15 @@ package io.vertikv.txn.action;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Span;
+import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.BufferedTx.Reminder;
 import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -89,6 +93,23 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
   }
 
   boolean isNone() { return writes.isEmpty() && reminders.isEmpty() && counts.isEmpty(); }
+
+  /**
+   * The transaction's writes, and before them a put and a delete of each unit that {@linkplain BufferedTx#cameAndWent came and went}. From the delete alone,
+   * a watcher could not tell that a key had come, if it was absent, expired or flushed. Nobody watches ordered units.
+   */
+  public static List<Write> writesOf(BufferedTx tx, KeyUnits units) {
+    List<OverlayCursor.Entry> rows = tx.written();
+    List<Write> writes = new ArrayList<>(rows.size());
+    for (byte[] key : tx.cameAndWent()) {
+      if (units.ordered().contains(key) || !Arrays.equals(key, units.startOf(key))) continue;
+      // No read can come between the two, so any value will do.
+      writes.add(new Write(key, new byte[1]));
+      writes.add(new Write(key, null));
+    }
+    for (OverlayCursor.Entry row : rows) writes.add(new Write(row.key(), row.value()));
+    return writes;
+  }
 
   void applyTo(Tx tx, Participant region) {
     clearance.applyTo(tx);

@@ -6,7 +6,6 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
-import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.Tx;
@@ -52,13 +51,10 @@ final class ShareTx extends BufferedTx {
   }
 
   Effects effects() {
-    List<OverlayCursor.Entry> rows = written();
-    List<Effects.Write> writes = new ArrayList<>(rows.size());
-    for (OverlayCursor.Entry row : rows) writes.add(new Effects.Write(row.key(), row.value()));
     List<Effects.Count> counts = new ArrayList<>();
     for (int counter = 0; counter < counts().length; counter++)
       if (counted(counter) != 0) counts.add(new Effects.Count(counter, counted(counter)));
-    return new Effects(writes, reminders(), counts, lastUniqueId);
+    return new Effects(Effects.writesOf(this, units), reminders(), counts, lastUniqueId);
   }
 
   private NotInMemory needsCoordinator() {

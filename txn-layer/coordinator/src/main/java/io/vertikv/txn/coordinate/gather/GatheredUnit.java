@@ -45,8 +45,6 @@ public final class GatheredUnit {
   public long absentVersion;
   /** A run rests on the {@link #absentVersion}, so later readings and the prewrite compare it. */
   public boolean mustStayAbsent;
-  /** A value that a run has given it while it was absent; null: none has. */
-  byte[] created;
   /** How many members of the batch have touched it, and have written it. */
   public int touchers;
   int writers;
@@ -73,7 +71,6 @@ public final class GatheredUnit {
 
   /** No run that has written it counts any more. */
   void forgetWrites() {
-    created = null;
     outlastedMillis = GatheredClock.NEVER;
   }
 

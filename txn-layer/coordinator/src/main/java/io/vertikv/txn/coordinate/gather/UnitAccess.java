@@ -179,7 +179,6 @@ public final class UnitAccess {
     GatheredUnit unit = touch(units.startOf(key));
     unit.written = true;
     if (footprint != null) footprint.write(unit);
-    if (!unit.there() && value.length > 0 && Arrays.equals(key, unit.start)) unit.created = value;
     // A deletion brings nothing back, and MIGRATE must not fail over one. Nor does a write that has not relied on a running TTL.
     if (value.length > 0 && unit.aliveUntilMillis != GatheredClock.NEVER && notesTtls(unit))
       noteOutlasted(unit, key, value);
@@ -205,12 +204,6 @@ public final class UnitAccess {
     if (before == 0 || before < Math.min(clock.nowMillis(), unit.aliveUntilMillis)) return;
     long after = units.expireAtMillis(unit.start, isFirst ? value : unit.value, key, value);
     if (after == 0 || after > before) unit.outlastedMillis = Math.min(unit.outlastedMillis, before);
-  }
-
-  /** A value that the last run has put under this first key of an absent unit; null: none. */
-  public byte[] createdValue(byte[] key) {
-    GatheredUnit unit = footprint == null ? null : known.get(Bytes.of(key));
-    return unit == null || unit.writers < 2 ? null : unit.created;
   }
 
   byte[] stored(byte[] key) {

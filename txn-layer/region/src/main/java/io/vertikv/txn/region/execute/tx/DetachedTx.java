@@ -93,6 +93,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
     boolean mayBypass = mayBypassTable && deletedRanges().isEmpty();
     PackedRows load = mayBypass && gap != null && supports(Feature.TABLE_ENTRIES) ? packedWithin(gap) : null;
     boolean inBulk = load != null && tx.putAsTableFile(load) || installRowsOn(tx, mayBypass);
+    cameAndWent().forEach(tx.rows()::noteCameAndWent);
     for (Reminder reminder : reminders()) {
       tx.remind(reminder.key(), reminder.oldDueMillis(), reminder.newDueMillis());
     }

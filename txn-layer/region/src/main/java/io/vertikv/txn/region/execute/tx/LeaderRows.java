@@ -160,14 +160,12 @@ public final class LeaderRows {
     if (locks.isClosed()) locks.passClosed();
     if (state.isLocked()) locks.pass(state, true);
     if (value == null) {
-      boolean isAbsent = state.knowledge == Knowledge.NEWEST && state.value == null;
-      // A transaction that has buffered its writes leaves only the delete of a key that it has created.
-      if (absent.has(key)) noteWatchedDelete(state);
-      else if (!isAbsent) noteDelete();
-      if (isAbsent) {
+      if (state.knowledge == Knowledge.NEWEST && state.value == null) {
         run.gateOnWriter(state);
         return;
       }
+      if (absent.has(key)) noteWatchedDelete(state);
+      else noteDelete();
     }
     if (locks.guardsRanges()) locks.passRanges(key);
     undo.remember(state, value);
@@ -208,6 +206,12 @@ public final class LeaderRows {
       KeyState state = row(key);
       if (!isKnownInMemory(state) || state.value != null) noteWatchedDelete(state);
     }
+  }
+
+  /** After a worker's writes are installed: it has given the key a value that this leader never sees, and deleted that. */
+  void noteCameAndWent(byte[] key) {
+    noteDelete();
+    if (absent.has(key)) undo.add(UndoStack.Kind.ABSENT_VERSION, absent.replace(key, AbsentVersions.UNKNOWN));
   }
 
   private boolean isKnownInMemory(KeyState state) {
