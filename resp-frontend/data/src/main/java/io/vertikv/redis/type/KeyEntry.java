@@ -1,7 +1,7 @@
 package io.vertikv.redis.type;
 
-import io.vertikv.txn.Execution;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.txn.Execution;
 import io.vertikv.txn.Tx;
 
 /**

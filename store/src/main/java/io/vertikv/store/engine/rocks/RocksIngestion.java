@@ -1,8 +1,8 @@
 package io.vertikv.store.engine.rocks;
 
-import java.io.File;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.TableFolder;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

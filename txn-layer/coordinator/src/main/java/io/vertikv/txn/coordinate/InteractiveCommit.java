@@ -1,7 +1,7 @@
 package io.vertikv.txn.coordinate;
 
-import io.vertikv.store.version.Feature;
 import io.vertikv.store.loop.Backoff;
+import io.vertikv.store.version.Feature;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Prewrite;

@@ -1,8 +1,5 @@
 package io.vertikv.proof.sim.fault;
 
-import io.vertikv.store.group.RaftGroup;
-import io.vertikv.raft.membership.Membership;
-import java.util.HashMap;
 import io.vertikv.proof.sim.invariant.HeldRangesStay;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.FaultPoints;
@@ -12,8 +9,11 @@ import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.FaultProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.raft.membership.Membership;
+import io.vertikv.store.group.RaftGroup;
 import io.vertikv.txn.region.merge.MergeState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.vertikv.proof.sim.fault;
 
-import io.vertikv.raft.ready.ProposeOutcome;
-import io.vertikv.raft.membership.PeerChange;
-import java.util.List;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.raft.membership.Membership;
+import io.vertikv.raft.membership.PeerChange;
+import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.group.RaftGroup;
+import java.util.List;
 
 /**
  * Makes a leader send a snapshot with a joint membership. A voter misses the entry that swaps it with a learner. The leader then hears only

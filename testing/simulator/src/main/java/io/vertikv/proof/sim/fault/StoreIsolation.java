@@ -1,8 +1,8 @@
 package io.vertikv.proof.sim.fault;
 
-import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.profile.SimFeature;
 import java.util.function.BooleanSupplier;
 
 /** Cuts one store off from all others until the others have done something without it, or until a deadline. */

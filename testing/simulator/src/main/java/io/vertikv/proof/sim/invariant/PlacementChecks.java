@@ -12,7 +12,6 @@ import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.group.RaftGroup;
-import io.vertikv.store.group.member.GroupRecord;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

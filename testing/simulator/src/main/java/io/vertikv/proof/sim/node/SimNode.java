@@ -1,6 +1,5 @@
 package io.vertikv.proof.sim.node;
 
-import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.proof.doubles.snapshot.MemorySnapshots;
@@ -15,6 +14,7 @@ import io.vertikv.search.naive.NaiveStorage;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.health.Generations;
 import io.vertikv.store.health.RollbackCheck;
 import java.util.random.RandomGenerator;
