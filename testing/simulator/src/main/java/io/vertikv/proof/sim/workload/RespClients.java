@@ -76,7 +76,8 @@ public final class RespClients extends ClientGroup {
       if (!stopped) add(SimFeature.LIBRARIES, new LoadedLibraries());
     });
     if (cluster.has(SimFeature.OVERWRITES)) addOverwriters();
-    if (cluster.has(SimFeature.WATCHES) || courses.isEmpty())
+    // The loads of libraries run out, and some write must show that the cluster serves after the faults.
+    if (cluster.has(SimFeature.WATCHES) || courses.stream().allMatch(each -> each.feature() == SimFeature.LIBRARIES))
       courses.add(course(SimFeature.WATCHES, new WatchedCounters(!cluster.has(SimFeature.UPGRADE))));
     int count = profile.isSized() ? profile.stores : profile.onlyTransactions() ? 1 : CLIENTS;
     for (int i = 0; i < count; i++) clients.add(new Client(i));
