@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * A region over its Raft group.
  *
  * <p>A peer whose log is behind by more than {@link #LAG_MAX} entries, that does not answer, or that is being sent a snapshot is
- * reported as pending. Down are only those whose own stores have put them out of service: how long one may be silent is for
+ * reported as pending. So is one that a hand-over has not brought up to date, for as long as it lacks what was committed a report ago. Down are only those whose own stores have put them out of service: how long one may be silent is for
  * placement to judge.
  */
 public final class RaftRegion implements RegionReplica {
@@ -48,6 +48,11 @@ public final class RaftRegion implements RegionReplica {
   private final FlowMeter flow;
   private final RegionSplitter splitter;
   private final LongFunction<String> merger;
+  /** The peer of the last hand-over; 0: none. */
+  private long successor;
+  /** The commit index at that hand-over, or at the last report in which the successor lagged. */
+  private long owedIndex;
+  private boolean successorLags;
 
   /**
    * @param region as it is now, but for its membership, which is the group's
@@ -100,9 +105,12 @@ public final class RaftRegion implements RegionReplica {
     RaftStatus status = group.status();
     Set<Long> broken = group.brokenPeers();
     List<Long> pending = new ArrayList<>();
+    successorLags = successorLags && !successorHas(owedIndex);
+    if (successorLags) owedIndex = status.commitIndex();
     for (RaftStatus.PeerStatus peer : status.peers()) {
       boolean follows = peer.active() && peer.state() == ProgressState.REPLICATING
-          && status.commitIndex() - peer.matched() <= LAG_MAX && group.backlogBytes(peer) <= BACKLOG_BYTES_MAX;
+          && status.commitIndex() - peer.matched() <= LAG_MAX && group.backlogBytes(peer) <= BACKLOG_BYTES_MAX
+          && !(successorLags && peer.peer() == successor);
       if (peer.peer() != group.peer() && !follows && !broken.contains(peer.peer())) pending.add(peer.peer());
     }
     return pending.isEmpty() && broken.isEmpty() ? PeerHealth.GOOD : new PeerHealth(List.copyOf(broken), pending);
@@ -166,7 +174,20 @@ public final class RaftRegion implements RegionReplica {
     if (!group.membership().voters().contains(transfer.peer())) return "refused: it does not vote";
     // A store with a blocked home loop cannot tell placement so, and its replicas on other loops keep up but could not serve.
     if (!progresses.test(group.addresses().storeOf(transfer.peer()))) return "not now: its store is stalled or silent";
-    return handOver.to(transfer.peer()) ? "leadership is handed over" : "not now";
+    // Each try stops the region's writes.
+    if (transfer.peer() == successor && !successorHas(owedIndex)) {
+      successorLags = true;
+      return "not now: it has not caught up since the last order";
+    }
+    if (!handOver.to(transfer.peer())) return "not now";
+    successor = transfer.peer();
+    successorLags = false;
+    owedIndex = group.commitIndex();
+    return "leadership is handed over";
+  }
+
+  private boolean successorHas(long index) {
+    return group.status().peers().stream().anyMatch(peer -> peer.peer() == successor && peer.matched() >= index);
   }
 
   private String proposed(List<PeerChange> changes, PeerAddresses after) {

@@ -149,6 +149,12 @@ public final class Operator {
     return addsNow() != 0 && offered != null && !offered.equals(region.epoch()) && region.peers().equals(before);
   }
 
+  /** Another voter may be able to take over at once. */
+  boolean evictsToUnfitPeer(RegionEntry region) {
+    return kind() == OperatorKind.EVICT && steps.get(index) instanceof Step.TransferLeader transfer
+        && !region.health().good(transfer.peer());
+  }
+
   /** The step to send now, or null: the region has to get better first. */
   Step toSend(RegionEntry region) {
     Step step = steps.get(index);

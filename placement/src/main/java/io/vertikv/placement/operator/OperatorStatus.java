@@ -5,7 +5,7 @@ public enum OperatorStatus {
   RUNNING, SUCCEEDED,
   /** A step took too long. */
   TIMED_OUT,
-  /** The store that a replica was on its way to is down or being removed. */
+  /** The store that a replica was on its way to is down or being removed, or the successor of an evicted leader lags. */
   TARGET_LOST,
   /** The region was changed by somebody else: it split, or its peers are others. */
   REGION_CHANGED,

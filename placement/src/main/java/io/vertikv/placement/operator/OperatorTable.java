@@ -256,7 +256,7 @@ public final class OperatorTable {
       if (operator.overdue(config, now)) {
         operator.end(OperatorStatus.TIMED_OUT, now);
         forget(operator);
-      } else if (targetLost(operator, config, now)) {
+      } else if (targetLost(operator, config, now) || operator.evictsToUnfitPeer(regions.get(operator.region()))) {
         operator.end(OperatorStatus.TARGET_LOST, now);
         forget(operator);
       } else if (operator.splitsOneKey(regions.get(operator.region()))) {

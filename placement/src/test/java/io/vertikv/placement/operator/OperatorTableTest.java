@@ -247,6 +247,21 @@ class OperatorTableTest {
   }
 
   @Test
+  void anEvictionEndsWhenItsSuccessorLagsSoThatAnotherIsChosen() {
+    RegionEntry region = cluster.region(1, 1, 2, 3);
+    Operator eviction = added(OperatorKind.EVICT, new OperatorGoal.MoveLeader(2));
+    cluster.report(1, region.epoch(), 101, new PeerHealth(List.of(), List.of(103L)), new RegionSize(1, 1),
+        peers(region));
+    operators.tick(cluster.state.config(), cluster.now);
+    assertEquals(OperatorStatus.RUNNING, eviction.status(), "another peer lags");
+    cluster.report(1, region.epoch(), 101, new PeerHealth(List.of(), List.of(102L)), new RegionSize(1, 1),
+        peers(region));
+    operators.tick(cluster.state.config(), cluster.now);
+    assertEquals(OperatorStatus.TARGET_LOST, eviction.status());
+    nothingIsUnderWay();
+  }
+
+  @Test
   void aVeryLargeRegionMayMoveForAsLongAsItsSnapshotIsUnderWay() {
     RegionEntry small = cluster.region(1, 1, 2, 3);
     cluster.report(1, small.epoch(), 101, GOOD, new RegionSize(100 * SmallCluster.GIB, 1), peers(small));

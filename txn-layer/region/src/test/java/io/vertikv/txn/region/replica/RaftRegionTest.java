@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.replica;
 
+import io.vertikv.placement.report.RegionSize;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -69,6 +70,28 @@ class RaftRegionTest {
     replicas.loop.elapse(5_000);
     assertIgnored("refused: only 1 of the 2 voters that would remain answer: bring one back or add one first",
         new Step.RemovePeer(follower.store));
+  }
+
+  @Test
+  void aPeerThatAHandOverHasNotBroughtUpToDateIsPendingUntilItHasCaughtUp() {
+    int[] tries = {0};
+    RaftRegion region = new RaftRegion(leader.region::region, leader.group, null, _ -> ++tries[0] > 0, _ -> true,
+        () -> new RegionSize(0, 0), null, null, null);
+    Step transfer = new Step.TransferLeader(follower.store);
+    replicas.holds = message -> message.toPeer() == follower.store || message.toPeer() == NEW_PEER;
+    obey(new Step.AddLearner(NEW_PEER, NEW_STORE));
+    replicas.loop.elapse(COMMIT_MILLIS);
+
+    assertEquals("leadership is handed over", region.obey(transfer));
+    assertTrue(region.report().orElseThrow().health().good(follower.store));
+    assertEquals("not now: it has not caught up since the last order", region.obey(transfer));
+    assertEquals(1, tries[0]);
+    assertFalse(region.report().orElseThrow().health().good(follower.store));
+
+    replicas.holds = message -> message.toPeer() == NEW_PEER;
+    replicas.loop.elapse(1_000);
+    assertTrue(region.report().orElseThrow().health().good(follower.store));
+    assertEquals("leadership is handed over", region.obey(transfer));
   }
 
   @Test
