@@ -47,7 +47,7 @@ class SetvalTest {
     }
   }
 
-  /** Nobody can draw from the new counter before the change has committed. */
+  /** No session can draw from the new counter before the change has committed. */
   @Test
   void aRestartOfUnknownOutcomeIsRepeated() throws SQLException {
     try (MapServer server = new MapServer(false); Connection session = server.connect("")) {

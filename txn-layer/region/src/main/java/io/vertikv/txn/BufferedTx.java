@@ -74,7 +74,7 @@ public abstract class BufferedTx extends AbstractTx {
     return all;
   }
 
-  /** The keys that it has given a value and left absent. {@link #written} does not show that, but whoever watches them must learn it. */
+  /** The keys that the transaction has given a value and left absent. {@link #written} does not show that, but WATCH must notice it. */
   public final List<byte[]> cameAndWent() {
     if (deletedOwn.isEmpty()) return List.of();
     return deletedOwn.stream().map(Bytes::array).filter(key -> !isValue(written.get(key))).toList();

@@ -154,7 +154,7 @@ public record CopyState(String role, String restore) {
         "WRITER", token);
   }
 
-  /** The same for the restore's data, which a late try must not overwrite. */
+  /** Connections for the restore's data, which a late try must not overwrite. */
   public static RespLink.Opener restoringUnder(RespLink.Opener cluster, WriterToken token) {
     return cluster.beginningWith(_ -> true, "STANDBY", "WRITER", "RESTORE").under(token);
   }

@@ -28,7 +28,7 @@ final class ShareSender implements Closeable {
 
   private static final int PIPELINE_COMMANDS = 500;
   private static final long PIPELINE_BYTES = 1 << 20;
-  /** They are one transaction, and each may write a thousand rows. */
+  /** Guarded commands are one transaction, and each may write a thousand rows. */
   private static final int GUARDED_COMMANDS_MAX = 16;
   private static final int BATCH_BYTES_MAX = 4 << 20;
   private static final int BATCH_BYTES_MIN = 4 << 10;

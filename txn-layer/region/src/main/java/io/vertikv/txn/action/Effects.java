@@ -96,7 +96,7 @@ public record Effects(List<Write> writes, List<Reminder> reminders, List<Count> 
 
   /**
    * The transaction's writes, and before them a put and a delete of each unit that {@linkplain BufferedTx#cameAndWent came and went}. From the delete alone,
-   * a watcher could not tell that a key had come, if it was absent, expired or flushed. Nobody watches ordered units.
+   * a watcher could not tell that a key had come, if it was absent, expired or flushed. Ordered units cannot be watched.
    */
   public static List<Write> writesOf(BufferedTx tx, KeyUnits units) {
     List<OverlayCursor.Entry> rows = tx.written();

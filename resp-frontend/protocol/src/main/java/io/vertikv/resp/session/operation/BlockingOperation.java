@@ -223,7 +223,7 @@ public final class BlockingOperation extends DataReply implements BlockedCommand
 
   /**
    * Asks whether a wait without an answer was served. The command itself would take an element if it was not, perhaps seconds after its client has
-   * left. So a step without any effect is sent under the wait's name: it ends a turn that nobody has.
+   * left. So a step without any effect is sent under the wait's name: the step ends a turn that no client has.
    */
   private void inquire(RequestId name) {
     doubted = name;

@@ -351,7 +351,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
   /** The loop of the session learns what has run. */
   void count(Session session) { countAs(session, route, args); }
 
-  /** The same, if it has run in place of the command that the client has sent. */
+  /** As {@link #count}, if this command has run in place of the one that the client has sent. */
   void countAs(Session session, BoundCommand sent, Args sentArgs) {
     session.frontLoop().statistics().looked(hits, misses, expiredKeys);
     if (changed) session.frontLoop().statistics().changes++;

@@ -33,7 +33,7 @@ final class JointMembershipSnapshot {
     else if (cluster.time().nowNanos() >= nextNanos) swapVoter();
   }
 
-  /** The others must have a majority without the victim. */
+  /** The other voters must have a majority without the victim. */
   private void swapVoter() {
     for (SimReplica each : cluster.scope().touched()) {
       RaftGroup group = each.group();

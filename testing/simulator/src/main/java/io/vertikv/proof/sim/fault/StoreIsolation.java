@@ -29,7 +29,7 @@ final class StoreIsolation {
     beginWith(isolated, 0, meanwhile);
   }
 
-  /** The same, but the link to one other store stays. */
+  /** As {@link #begin}, but the link to one other store stays. */
   void beginWith(long isolated, long reached, BooleanSupplier meanwhile) {
     cluster.acts(SimFeature.AIMED_FAULTS);
     store = isolated;
