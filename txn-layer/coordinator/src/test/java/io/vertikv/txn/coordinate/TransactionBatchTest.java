@@ -385,17 +385,18 @@ class TransactionBatchTest {
     assertEquals("0", at("a", TestOperation.get("a")));
   }
 
+  /** The key lies behind the ordered ones, which cannot be watched. */
   @Test
   void aKeyThatOneMemberCreatesAndAnotherDeletesHasANewVersion() {
-    Function<Tx, Object> version = tx -> tx.version(bytes("n")).commitTs();
-    Object before = at("n", new TestOperation(Mode.READ, null, version));
+    Function<Tx, Object> version = tx -> tx.version(bytes("~")).commitTs();
+    Object before = at("~", new TestOperation(Mode.READ, null, version));
 
-    results(List.of(start(null, tx -> increment(tx, "n"), "a", "n"), start(null, tx -> {
-      tx.delete(bytes("n"));
+    results(List.of(start(null, tx -> increment(tx, "~"), "a", "~"), start(null, tx -> {
+      tx.delete(bytes("~"));
       return increment(tx, "a");
-    }, "a", "n")));
+    }, "a", "~")));
 
-    assertNotEquals(before, at("n", new TestOperation(Mode.READ, null, version)));
+    assertNotEquals(before, at("~", new TestOperation(Mode.READ, null, version)));
   }
 
   @Test
