@@ -284,7 +284,10 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
     byte[] before = value == null ? data.remove(key) : data.put(key, value);
     Long version = versions.put(key, ++writes);
     attachments.remove(key);
+    long absentVersion = absentVersion(key);
+    if (value == null) deletedVersions.put(key, version);
     undo.add(() -> {
+      if (value == null) deletedVersions.put(key, absentVersion);
       attachments.remove(key);
       written.removeLast();
       if (before == null) data.remove(key);
@@ -292,10 +295,6 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
       if (version == null) versions.remove(key);
       else versions.put(key, version);
     });
-    if (value != null) return;
-    long absentVersion = absentVersion(key);
-    deletedVersions.put(key, version);
-    undo.add(() -> deletedVersions.put(key, absentVersion));
   }
 
   @Override

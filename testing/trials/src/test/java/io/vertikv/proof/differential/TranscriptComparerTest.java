@@ -58,7 +58,7 @@ class TranscriptComparerTest {
     }
     List<TestCommand> exec = List.of(TestCommand.of("WATCH", "s1"), TestCommand.of("FLUSHALL"), TestCommand.of("MULTI"),
         TestCommand.of("EXEC"));
-    assertEquals(explained, compare(exec, "+OK\r\n+OK\r\n+OK\r\n*-1\r\n", "+OK\r\n+OK\r\n+OK\r\n*0\r\n"));
+    assertDifferent("EXEC", exec, "+OK\r\n+OK\r\n+OK\r\n*-1\r\n", "+OK\r\n+OK\r\n+OK\r\n*0\r\n");
     assertDifferent("EXEC", exec, "+OK\r\n+OK\r\n+OK\r\n*0\r\n", "+OK\r\n+OK\r\n+OK\r\n*-1\r\n");
   }
 
