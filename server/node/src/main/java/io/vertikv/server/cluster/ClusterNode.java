@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -236,7 +237,9 @@ public final class ClusterNode implements AutoCloseable {
       if (open != null)
         open.close().toCompletionStage().toCompletableFuture().orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
             .exceptionally(failure -> {
-              LOG.warn("leaving the control plane failed", failure);
+              if (failure instanceof TimeoutException)
+                LOG.warn("leaving the control plane took over {} s", CLOSE_SECONDS);
+              else LOG.warn("leaving the control plane failed", failure);
               return null;
             }).join();
     } catch (InterruptedException interrupted) {

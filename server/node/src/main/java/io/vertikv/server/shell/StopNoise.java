@@ -18,10 +18,14 @@ import java.util.Set;
  */
 final class StopNoise {
   private static final List<String> LIBRARIES = List.of("com.hazelcast.", "io.vertx.", "io.netty.");
-  /** By name, so that a single node loads no class of Hazelcast. */
+  /**
+   * By name, so that a single node loads no class of Hazelcast. Hazelcast may repeat a call twice after its member has left, and
+   * then reports the second answer, which it drops.
+   */
   private static final Set<String> CAUSES = Set.of("java.lang.InterruptedException", "java.net.ConnectException",
       "java.util.concurrent.RejectedExecutionException", "com.hazelcast.core.HazelcastInstanceNotActiveException",
-      "com.hazelcast.core.MemberLeftException", "com.hazelcast.spi.exception.TargetNotMemberException");
+      "com.hazelcast.core.MemberLeftException", "com.hazelcast.spi.exception.TargetNotMemberException",
+      "com.hazelcast.spi.exception.ResponseAlreadySentException");
 
   /** It reports the failure of a socket without a handler, as those of the event bus are, by the exception's message alone. */
   private static final String SOCKET_LOGGER = "io.vertx.core.net.impl.ConnectionBase";
