@@ -1,8 +1,8 @@
 package io.vertikv.proof.chaos;
 
 import static io.vertikv.proof.chaos.LightTrials.assertHolds;
+import static io.vertikv.proof.chaos.LightTrials.assertPasses;
 import static io.vertikv.proof.chaos.LightTrials.assumeCommit;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.proof.run.NodeLogs;
 import io.vertikv.proof.story.ReopenCommand;
@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** {@code trial rolling} and {@code trial upgrade} under a light load: no request may fail. */
 @Tag("slow")
@@ -38,6 +37,6 @@ class RestartsTest {
   @Test
   void theFoldersAndTheBackupOfAnOlderReleaseOpenWithTheSameContents() throws IOException, InterruptedException {
     assumeCommit("2d0ae65");
-    assertEquals(0, new CommandLine(new ReopenCommand()).execute("--from", "2d0ae65"), "see the output");
+    assertPasses(new ReopenCommand(), "--from", "2d0ae65");
   }
 }
