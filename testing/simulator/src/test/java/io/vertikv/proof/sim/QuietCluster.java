@@ -130,6 +130,8 @@ public final class QuietCluster implements AutoCloseable {
 
     public boolean isAnswered() { return replies.size() == length; }
 
+    public void close() { connection.hangUp(); }
+
     public List<WireReply> await() {
       runUntil(this::isAnswered);
       return replies;
