@@ -1,19 +1,24 @@
 package io.vertikv.txn.region.replica;
 
+import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Family;
 import io.vertikv.txn.region.Rows;
+import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,5 +81,38 @@ class GarbagePassesTest {
     replicas.loop.elapse(10);
     assertEquals(1, quiet.get(), "nothing waits for the paused disk");
     assertEquals(List.of(versions, versions, versions), replaced(replicas));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void replicasThatLeaveDoNotHoldUpTheOthers(boolean areForgotten, @TempDir Path folder) throws IOException {
+    TestReplicas replicas = TestReplicas.single(folder);
+    TestReplica store = replicas.leader();
+    for (long child : List.of(12L, 11L, 10L)) {
+      SplitOutcome outcome = new SplitOutcome();
+      store.region.reconfiguration().split(store.region.region().epoch(),
+          List.of(new SplitChild(child, bytes("m" + child), Map.of(1L, 10 * child))), outcome);
+      replicas.loop.until(() -> outcome.told != null && replicas.serving(child) != null);
+    }
+    List<RegionHost.Hosted> inTurn = Stream.of(10L, 11L, 12L).map(store.host::region).toList();
+    GarbagePasses passes = new GarbagePasses(replicas.loop, store.host);
+    passes.look(inTurn);
+    replicas.loop.elapse(10 * MINUTE_MILLIS);
+    List<Runnable> jobs = new ArrayList<>();
+    store.holdWorkers(jobs);
+    passes.look(List.of());
+    assertEquals(1, jobs.size());
+    for (RegionHost.Hosted gone : inTurn.subList(0, 2)) {
+      store.host.remove(gone.id());
+      if (areForgotten) passes.forget(gone);
+    }
+    passes.look(List.of());
+    assertEquals(2, jobs.size(), "the third replica's pass has begun");
+    store.releaseWorkers();
+    jobs.forEach(Runnable::run);
+    replicas.loop.elapse(10);
+    store.holdWorkers(jobs);
+    passes.look(List.of());
+    assertEquals(2, jobs.size(), "no pass is due");
   }
 }

@@ -9,17 +9,22 @@ import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.ready.ProposeOutcome;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.RaftGroup;
+import io.vertikv.store.group.entry.EntryBytes;
+import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
@@ -36,6 +41,7 @@ import io.vertikv.txn.mvcc.HistoryRanges;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.CommittedChanges;
 import io.vertikv.txn.region.FaultyEngine;
+import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -44,16 +50,24 @@ import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.apply.HistoryHolds;
+import io.vertikv.txn.region.apply.KeptHistory;
+import io.vertikv.txn.region.apply.RegionWrite;
+import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.merge.MergeAnswer;
+import io.vertikv.txn.region.merge.MergeEntry;
 import io.vertikv.txn.region.merge.MergeQuestion;
+import io.vertikv.txn.region.merge.MergeState;
 import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -628,5 +642,207 @@ class MergeTest {
       outcomes.add(merged ? LEFT : RIGHT);
     }
     assertEquals(Set.of(LEFT, RIGHT), outcomes);
+  }
+
+  private MergeState.Frozen frozen() { return stores.store(2).replica(RIGHT).executor().merges().mergeState().frozen(); }
+
+  private void propose(RegionHost.Hosted leader, MergeEntry... entries) {
+    for (MergeEntry entry : entries) assertNotEquals(0, entry.proposeTo(leader.group()));
+    leader.group().pump();
+  }
+
+  private void assertThawedAndApart() {
+    stores.release(1);
+    stores.loop.until(() -> HOLDERS.stream().noneMatch(this::isFrozen));
+    stores.run(LEFT, put("a", "1"));
+    assertBothKeysEverywhere(RIGHT);
+    for (long store : HOLDERS) assertEquals(List.of(), stores.store(store).quarantine().all());
+  }
+
+  /** Asks the left leader as the right one does. The answers are added to the list. */
+  private void ask(MergeQuestion.Wish wish, List<MergeAnswer> answers) {
+    long version = stores.store(2).replica(RIGHT).region().epoch().version();
+    stores.store(1).replica(LEFT).executor().merges().asked(new MergeQuestion(wish, RIGHT, version, Bytes.utf8("m"),
+        new TreeSet<>(HOLDERS), frozen(), Collections.emptySortedMap()), answers::add);
+  }
+
+  /** From here on the left region commits nothing. If it is busy, an operation waits to run alone. */
+  private RegionHost.Hosted stallTheLeftRegion(boolean busy) {
+    RegionHost.Hosted left = stores.leader(LEFT);
+    stores.holdsMessages = message -> message.group() == LEFT;
+    submit(left.executor(), put("a", "1"));
+    if (busy) submit(left.executor(), new TestOperation(Mode.EXCLUSIVE, null, _ -> "OK"));
+    stores.loop.elapse(5);
+    return left;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRepeatedRequestCommitsTheMergeOnce(boolean busy) {
+    freeze();
+    stallTheLeftRegion(busy);
+    List<MergeAnswer> answers = new ArrayList<>();
+    ask(MergeQuestion.Wish.COMMIT, answers);
+    ask(MergeQuestion.Wish.COMMIT, answers);
+    assertEquals(List.of(new MergeAnswer.Unknown(1)), answers);
+    stores.release(1);
+    awaitMerged(RIGHT, HOLDERS);
+    assertEquals(2, answers.size());
+    assertBothKeysEverywhere(LEFT);
+  }
+
+  @Test
+  void aCancellationThatComesAfterTheTakeOverIsProposedLearnsOfTheMerge() {
+    freeze();
+    stallTheLeftRegion(false);
+    List<MergeAnswer> answers = new ArrayList<>();
+    ask(MergeQuestion.Wish.COMMIT, answers);
+    ask(MergeQuestion.Wish.CANCEL, answers);
+    stores.holdsMessages = _ -> false;
+    stores.loop.until(() -> answers.size() == 2);
+    assertInstanceOf(MergeAnswer.Merged.class, answers.getLast());
+    stores.release(1);
+    awaitMerged(RIGHT, HOLDERS);
+    assertBothKeysEverywhere(LEFT);
+  }
+
+  /** A busy leader is still fenced when its epoch ends. Any other has proposed the take-over. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTakeOverOfAnEpochThatEndsBeforeItClosesNoReplicaAndTheLeftRegionServesAgain(boolean busy) {
+    freeze();
+    RegionHost.Hosted right = stores.store(3).replica(RIGHT);
+    RegionHost.Hosted left = stallTheLeftRegion(busy);
+    propose(left, new MergeEntry.Cancel(left.region().epoch()));
+    List<MergeAnswer> answers = new ArrayList<>();
+    ask(MergeQuestion.Wish.COMMIT, answers);
+    assertThawedAndApart();
+    assertEquals(1, answers.size());
+    assertSame(right, stores.store(3).replica(RIGHT));
+  }
+
+  @Test
+  void aFrozenRegionIgnoresAnotherFreezeAnOldThawAndATakeOver() {
+    freeze();
+    RegionHost.Hosted right = stores.store(2).replica(RIGHT);
+    MergeState.Frozen frozen = frozen();
+    RegionEpoch epoch = right.region().epoch();
+    propose(right, new MergeEntry.Freeze(epoch, 99, epoch), new MergeEntry.Thaw(frozen.entry().index() - 1),
+        new MergeEntry.TakeOver(epoch, 99, frozen.entry()));
+    stores.loop.elapse(100);
+    for (long store : HOLDERS)
+      assertEquals(frozen, stores.store(store).replica(RIGHT).executor().merges().mergeState().frozen());
+    stores.release(1);
+    awaitMerged(RIGHT, HOLDERS);
+    assertBothKeysEverywhere(LEFT);
+  }
+
+  @Test
+  void aSecondThawChangesNothing() {
+    freeze();
+    long freezeIndex = frozen().entry().index();
+    propose(stores.leader(LEFT), new MergeEntry.Cancel(stores.leader(LEFT).region().epoch()));
+    stores.loop.elapse(10);
+    assertThawedAndApart();
+    propose(stores.leader(RIGHT), new MergeEntry.Thaw(freezeIndex));
+    stores.loop.elapse(100);
+    assertThawedAndApart();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWriteToAFrozenRegionOrForAnotherRangeStopsTheReplicasAndIsNotApplied(boolean isFrozen) {
+    if (isFrozen) freeze();
+    RegionHost.Hosted right = stores.store(2).replica(RIGHT);
+    Batch batch = new Batch(1);
+    batch.commitTs = stores.clock.next();
+    batch.deletedRanges.add(right.region().range());
+    ByteWriter entry = new ByteWriter();
+    RegionWrite.encode(batch, right.region().epoch().version() - (isFrozen ? 0 : 1), stores.loop.wallMillis(),
+        KeptHistory.NOTHING, entry);
+    right.group().propose(new EntryBytes(entry.toBytes()));
+    right.group().pump();
+    stores.loop.until(() -> stores.store(2).quarantine().holds(RIGHT));
+    String reason = stores.store(2).quarantine().all().iterator().next().reason();
+    assertTrue(reason.contains(isFrozen ? "of a frozen region" : "a write of version 1"), reason);
+    assertEquals(List.of("a", "x"), stores.store(2).keys(Family.WRITE));
+  }
+
+  @Test
+  void aStoreThatHasLostTheRightReplicaAndItsLogTakesTheLeftOneOutOfService() {
+    freeze();
+    PeerStore third = stores.store(3);
+    third.destroyer().bury(third.replica(RIGHT), () -> {});
+    stores.awaitGone(RIGHT, 3);
+    stores.release(1);
+    stores.loop.until(() -> third.quarantine().holds(LEFT));
+    assertTrue(third.quarantine().all().iterator().next().reason().contains("cannot merge it"));
+    assertEquals("2", stores.run(LEFT, get("x")).result);
+  }
+
+  /** Store 3's right replica is closed, as for a move, while the other stores merge. Returns the task that opens it again. */
+  private Runnable mergeWhileTheRightReplicaIsClosed() {
+    freeze();
+    PeerStore third = stores.store(3);
+    Runnable reopen = third.close(RIGHT);
+    stores.release(1);
+    awaitMerged(RIGHT, List.of(1L, 2L));
+    stores.loop.elapse(500);
+    assertFalse(third.replica(LEFT).region().range().unbounded());
+    return reopen;
+  }
+
+  @Test
+  void aTakeOverWaitsForARightReplicaThatIsClosedForAMoment() {
+    mergeWhileTheRightReplicaIsClosed().run();
+    awaitMerged(RIGHT, HOLDERS);
+    assertBothKeysEverywhere(LEFT);
+  }
+
+  @Test
+  void aLeftReplicaThatIsRemovedWhileItWaitsTakesNothingOver() {
+    Runnable reopen = mergeWhileTheRightReplicaIsClosed();
+    stores.remove(LEFT, 3);
+    stores.awaitGone(LEFT, 3);
+    stores.loop.elapse(500);
+    assertEquals(List.of("x"), stores.store(3).keys(Family.WRITE));
+    reopen.run();
+    stores.awaitGone(RIGHT, 3);
+    stores.add(LEFT, 50, 3);
+    assertBothKeysEverywhere(LEFT);
+  }
+
+  @Test
+  void aRightReplicaIsOpenedAgainIfTheLeftOneBreaksWhileItIsClosed() {
+    freeze();
+    PeerStore third = stores.store(3);
+    RegionHost.Hosted right = third.replica(RIGHT);
+    stores.release(1);
+    stores.loop.until(right.group()::isRetired);
+    third.replica(LEFT).guard().broke(new IllegalStateException("an impossible state"));
+    stores.loop.until(() -> third.isIdle() && third.replica(RIGHT) != null && third.replica(RIGHT) != right);
+    stores.remove(LEFT, 3);
+    stores.awaitGone(RIGHT, 3);
+    stores.loop.until(() -> !third.quarantine().holds(LEFT));
+    stores.add(LEFT, 50, 3);
+    assertBothKeysEverywhere(LEFT);
+  }
+
+  @Test
+  void aViewOfTheChangesIsNotSteadyDuringAMergeNorAfterIt() {
+    freeze();
+    RegionHost.Hosted left = stallTheLeftRegion(false);
+    LeaderLogs logs = left.executor().newLogs(_ -> {});
+    assertTrue(logs.isSteady());
+    ask(MergeQuestion.Wish.COMMIT, new ArrayList<>());
+    long ts = stores.clock.next();
+    assertFalse(logs.isSteady());
+    assertTrue(logs.resolve(ts) < ts);
+    stores.release(1);
+    awaitMerged(RIGHT, HOLDERS);
+    assertFalse(logs.isSteady(), "it has the old range");
+    assertEquals(KeyRange.ALL, logs.range());
+    assertFalse(logs.isSteady(), "its resolved timestamp says nothing of the new keys");
+    assertTrue(left.executor().newLogs(_ -> {}).isSteady());
   }
 }

@@ -174,6 +174,24 @@ final class PeerStore {
     return life.destroyer.isIdle() && life.absorber.isIdle();
   }
 
+  ReplicaMover newMover() { return new ReplicaMover(life.host, life.destroyer, life); }
+
+  /** Moves the replica to the loop that it is on. */
+  void move(ReplicaMover mover, long region) { mover.move(replica(region), life::assign); }
+
+  /** Closes the replica, which keeps its data and log. Returns the task that opens it again. */
+  Runnable close(long region) {
+    RegionHost.Hosted closed = replica(region);
+    life.destroyer.takeOutOfService(closed, () -> life.destroyer.release(closed));
+    all.loop.until(() -> replica(region) == null);
+    return () -> {
+      RegionHost.Hosted opened = life.host.build(region, RegionRecord.read(engine, region).orElseThrow(), life::assign,
+          life);
+      life.host.add(opened);
+      life.opened(opened);
+    };
+  }
+
   int snapshotsUnderWay() { return life.snapshots.underWay(); }
 
   boolean hasLog(long region) { return life.host.shared.log().group(region).lastIndex() > 0; }

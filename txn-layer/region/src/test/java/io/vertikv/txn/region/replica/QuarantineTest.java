@@ -371,4 +371,78 @@ class QuarantineTest {
     stores.split(RIGHT, 20, "t", peers);
     assertFalse(second.quarantine().holds(RIGHT));
   }
+
+  @Test
+  void aRecordWhoseRegionIsGoneKeepsNoLaterReplicaOut() throws IOException {
+    PeerStore fourth = stores.store(NEW_STORE);
+    fourth.crash();
+    EngineBatch batch = new EngineBatch();
+    new QuarantineRecord(RIGHT, 14, 1, fourth.build, "an impossible state").put(batch);
+    fourth.engine.write(batch);
+    fourth.start();
+    assertEquals(Map.of(), QuarantineRecord.all(fourth.engine));
+    stores.add(RIGHT, 50, NEW_STORE);
+    assertEquals("right", stores.readHere(RIGHT, NEW_STORE, "z"));
+  }
+
+  @Test
+  void anEngineThatFailsWhileAReplicaIsOpenedIsNotBlamedOnTheReplica() {
+    EngineFailure failure = new EngineFailure(EngineFailure.Kind.IO, "too many open files", null);
+    assertSame(failure, assertThrows(EngineFailure.class, () -> second.quarantine().admits(RIGHT, () -> {
+      throw failure;
+    })));
+    assertFalse(second.quarantine().holds(RIGHT));
+  }
+
+  @Test
+  void anEngineThatCannotRecordTheQuarantineIsNotRetried() throws IOException {
+    FaultyEngine engine = second.restartFaulty();
+    engine.failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.IO);
+    second.replica(RIGHT).guard().broke(new IllegalStateException("an impossible state"));
+    assertThrows(EngineFailure.class, () -> stores.loop.elapse(100));
+  }
+
+  @Test
+  void whatBreaksWhileTheStoreStopsIsNotRecorded() {
+    second.quarantine().stop();
+    second.replica(RIGHT).guard().broke(new IllegalStateException("the engine is closed"));
+    stores.loop.elapse(10);
+    assertEquals(Map.of(), QuarantineRecord.all(second.engine));
+    assertNull(second.ended);
+  }
+
+  @Test
+  void whatBreaksAfterTheQuarantineKeepsTheFirstEvidence() {
+    ReplicaGuard guard = second.replica(RIGHT).guard();
+    guard.broke(new IllegalStateException("the cause"));
+    guard.broke(new IllegalStateException("a consequence"));
+    stores.loop.until(() -> second.replica(RIGHT) == null);
+    guard.broke(new CorruptLog("a late consequence"));
+    stores.loop.elapse(10);
+    assertTrue(QuarantineRecord.read(second.engine, RIGHT).orElseThrow().reason().contains("the cause"));
+    assertNull(second.ended);
+  }
+
+  @Test
+  void aLearnerBesideTheOnlyVoterIsQuarantined() {
+    stores.remove(RIGHT, 11);
+    stores.remove(RIGHT, 13);
+    stores.loop.elapse(100);
+    stores.join(RIGHT, 50, NEW_STORE);
+    stores.awaitSettled(RIGHT, 50, NEW_STORE);
+    PeerStore fourth = stores.store(NEW_STORE);
+    fourth.replica(RIGHT).guard().broke(new IllegalStateException("an impossible state"));
+    stores.loop.until(() -> fourth.quarantine().holds(RIGHT, 50));
+    assertNull(fourth.ended);
+  }
+
+  @Test
+  void aReplicaThatHasJustBrokenVotesForNoJointCommit() {
+    stores.lead(RIGHT, 12);
+    RegionHost.Hosted replica = second.replica(RIGHT);
+    replica.guard().broke(new IllegalStateException("an impossible state"));
+    TestOperation check = new TestOperation(Mode.READ, null, _ -> "OK");
+    assertNull(replica.joint().prepare(check, () -> 0, true));
+    assertEquals(0, check.runs);
+  }
 }

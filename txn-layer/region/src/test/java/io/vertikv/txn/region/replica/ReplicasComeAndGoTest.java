@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.raft.membership.PeerChange;
@@ -600,5 +601,36 @@ class ReplicasComeAndGoTest {
     stores.awaitGone(REGION, 2);
     assertEquals(List.of(), stores.store(2).keys(Family.WRITE));
     assertFalse(stores.store(2).hasLog(REGION));
+  }
+
+  @Test
+  void aNewReplicaWaitsUntilTheLogOfTheLastOneIsGone() {
+    stores.add(REGION, 50, NEW_STORE);
+    stores.loop.elapse(100);
+    fourth.close(REGION);
+    ReplicaData.erase(fourth.engine, REGION, KeyRange.ALL);
+    assertRefused("the log of the last replica is not gone yet", ask(fourth, wish(REGION, 51, KeyRange.ALL)));
+    fourth.destroyer().removeLog(REGION, stores.loop, () -> {});
+    stores.loop.until(() -> !fourth.hasLog(REGION));
+    assertInstanceOf(CreatePeerAnswer.Empty.class, ask(fourth, wish(REGION, 51, KeyRange.ALL)));
+  }
+
+  @Test
+  void anEngineThatFailsIsNotReportedAsAFullDisk() throws IOException {
+    fourth.restartFaulty().failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.IO);
+    assertThrows(EngineFailure.class, () -> ask(fourth, wish(REGION, 50, KeyRange.ALL)));
+  }
+
+  @Test
+  void aReplicaThatIsBuriedAgainWhileItIsDestroyedIsDestroyedOnce() {
+    PeerStore third = stores.store(3);
+    RegionHost.Hosted replica = third.replica(REGION);
+    List<String> noted = new ArrayList<>();
+    third.destroyer().bury(replica, () -> noted.add("first"));
+    stores.loop.until(replica.group()::isRetired);
+    third.destroyer().bury(replica, () -> noted.add("second"));
+    stores.awaitGone(REGION, 3);
+    assertEquals(List.of("first", "second"), noted);
+    assertEquals(List.of(), third.keys(Family.WRITE));
   }
 }
