@@ -12,6 +12,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.DelegatedCommand;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
@@ -24,6 +25,7 @@ import io.vertikv.txn.region.SingleKeys;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ActionCodecTest {
   private static final TransactionId ID = new TransactionId(1, 2);
   private static final String ID_HEX = "0000000000000001 0000000000000002";
+  /** A plain prewrite of one unit, without what it expects. */
+  private static final String PREWRITE_HEX = "02" + ID_HEX + "0000000000000000 11 6b" + ID_HEX
+      + "02 01 70 00 01 01 6b 01 00 0000000000000000 00 00 00";
   private static final Effects NO_EFFECTS = new Effects(List.of(), List.of(), List.of(), 0);
   private static final TransactionRecord PREPARED = TransactionRecord.prepared(new byte[]{'p'}, List.of(),
       List.of(new Held(new byte[]{'k'}, true)), NO_EFFECTS);
@@ -314,5 +319,50 @@ class ActionCodecTest {
     assertEquals(List.of("k=v"), values);
     assertThrows(MalformedBytes.class,
         () -> TransactionRecord.forEachValue(PREPARED.committed(5).encode(), (_, _) -> {}));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"10 00 00 07 | predecessors of a step of kind 7",
+      "13 00 | a share without commands",
+      "02" + ID_HEX + "0000000000000000 10" + ID_HEX + "04 00 00 | prepares nothing",
+      "02" + ID_HEX + "0000000000000000 01 6b 02 00 00 00 00 0000000000000000 00 00 00 | prepares nothing",
+      "10 01 01 70 00" + PREWRITE_HEX + "03 0000000000000001 | no predecessor 1",
+      "10 01 01 70 00" + PREWRITE_HEX + "03 ffffffffffffffff | no predecessor -1",
+      "11" + ID_HEX + "0000000000000003 7f 00 | an unknown code 127"})
+  void aStepThatContradictsItselfIsRefused(String step, String reason) {
+    aStepThatCannotBeRunIsRefused(step, reason);
+  }
+
+  @Test
+  void anOutcomeOfAnUnknownFormIsRefused() {
+    byte[] unit = {'k'};
+    Map.of(new Prewrite(ID, unit, PREPARED, List.of()), "06", new ReadUnits(ID, List.of(ReadUnits.Wanted.first(unit))),
+        ID_HEX + "00 08 0000000000000000", new TransactionHeartbeat(ID, unit, List.of(), List.of(), null),
+        "01 00 ff7f" + "00".repeat(1 << 14))
+        .forEach((step, outcome) -> assertThrows(MalformedBytes.class,
+            () -> step.readOutcome(new ByteReader(hex(outcome)))));
+  }
+
+  @Test
+  void aDeadlineKeepsTheClearanceOrTheShareOfItsPrewrite() {
+    byte[] key = new ByteWriter().u8('k').raw(ID.toByteArray()).toByteArray();
+    TransactionRecord clearing = TransactionRecord.prepared(new byte[]{'p'}, List.of(), List.of(),
+        NO_EFFECTS.after(new RegionWideChange(List.of(KeyRange.ALL), List.of(), SharedSettings.NONE)));
+    for (Prewrite prewrite : List.of(new Prewrite(ID, 7, key, clearing, List.of()),
+        new Prewrite(ID, key, PREPARED, List.of(new Prewrite.Expected(true, 5)))
+            .running(List.of(new DelegatedCommand(new byte[]{'u'}, new byte[]{'c'})), new SingleKeys()))) {
+      byte[] bytes = written(prewrite.until(9));
+      assertArrayEquals(bytes, written(read(bytes)));
+    }
+  }
+
+  @Test
+  void theRowsOfAWholeUnitComeBackWithoutTheEndOfAPage() {
+    ReadUnits reading = new ReadUnits(ID, List.of(ReadUnits.Wanted.whole(new byte[]{'k'}, new byte[]{'l'})));
+    byte[] outcome = hex(ID_HEX + "00 03 0000000000000002 01 76 01 02 6b01 01 77");
+    reading.readOutcome(new ByteReader(outcome));
+    ByteWriter out = new ByteWriter();
+    reading.writeOutcome(out);
+    assertArrayEquals(outcome, out.toByteArray());
   }
 }

@@ -4,6 +4,7 @@ import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -103,5 +104,11 @@ class CommandShareTest {
     long last = tx.uniqueId();
     assertTrue(last > first);
     assertEquals(last, tx.effects().uniqueId());
+  }
+
+  @Test
+  void aShareWithATaskForAfterItsCommitGoesBackToTheCoordinator() {
+    assertNotNull(share("u x").run(leader));
+    assertNull(share("u tell").run(leader));
   }
 }

@@ -2,6 +2,9 @@ package io.vertikv.txn.fence;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,5 +17,11 @@ class RestoreMarkTest {
     assertEquals(marked, RestoreMark.addedTo(marked));
     assertEquals(unmarked, RestoreMark.removedFrom(marked));
     assertEquals(role, RestoreMark.removedFrom(role));
+  }
+
+  @Test
+  void onlyTheCopyOfARedisMasterLeavesTheOtherKeySpacesWhole() {
+    assertEquals(List.of(IncompleteCopy.OF_MASTER),
+        Stream.of(IncompleteCopy.values()).filter(copy -> !copy.affectsAllKeySpaces()).toList());
   }
 }

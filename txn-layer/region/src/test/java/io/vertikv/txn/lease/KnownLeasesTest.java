@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.Bytes;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class KnownLeasesTest {
@@ -58,5 +59,12 @@ class KnownLeasesTest {
     assertEquals(5, keptFrom(OWN, 0, 2_000));
     known.learn(new DatedLeases(known.takeWantedTs(), LeaseRecord.NONE));
     assertEquals(Long.MAX_VALUE, keptFrom(OWN, 0, 2_000));
+  }
+
+  @Test
+  void theRecordRemembersOnlyItsLastCommands() {
+    LeaseRecord record = LeaseRecord.adopting(OWN, 1);
+    for (long command = 1; command <= 70; command++) record = record.dropped(FEED.name(), command, command);
+    assertEquals(LongStream.rangeClosed(7, 70).boxed().toList(), record.lastCommands());
   }
 }

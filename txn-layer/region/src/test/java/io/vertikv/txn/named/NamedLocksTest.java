@@ -210,4 +210,26 @@ class NamedLocksTest {
     new NamedLockStep(new NamedLockRequest(1, 2, 3, Verb.KEEP, List.of()), new byte[]{7}, 9).writeTo(out);
     assertEquals("140107%016x%016x%016x%016x0200".formatted(9, 1, 2, 3), HexFormat.of().formatHex(out.toByteArray()));
   }
+
+  @Test
+  void aRepeatedReclaimIsGrantedAlsoAfterTheFirstNewGrantButAWiderOneIsNot() {
+    locks.begin(2, false, 0);
+    assertEquals(Status.GRANTED, ask(1, Verb.RECLAIM, SHARED));
+    assertEquals(Status.GRANTED, ask(1, Verb.RECLAIM, SHARED, ALONE));
+    assertEquals(Status.LOST, ask(2, Verb.RECLAIM, SHARED), "another owner has reclaimed it alone");
+    nanos = NamedLocks.GRACE_NANOS;
+    assertEquals(Status.GRANTED, ask(3, Verb.TRY, new NamedLock(3, 6)));
+    assertEquals(Status.GRANTED, ask(1, Verb.RECLAIM, SHARED, ALONE));
+    assertEquals(Status.LOST, ask(1, Verb.RECLAIM, SHARED, OTHER));
+  }
+
+  @Test
+  void aFullTableTakesNeitherReclaimedLocksNorReportsOfWaits() {
+    locks = begun(NamedLocks.ofRows(new LockQuota()), 2);
+    assertEquals(Status.GRANTED, ask(1, Verb.RECLAIM,
+        IntStream.range(0, LockQuota.ENTRIES_MAX - 2).mapToObj(number -> new NamedLock(2L * number + 10, 0))
+            .toArray(NamedLock[]::new)));
+    assertEquals(Status.LOST, ask(2, Verb.RECLAIM, ALONE));
+    assertEquals(Status.FULL, ask(2, Verb.BLOCKED, new NamedLock(1, 0)));
+  }
 }

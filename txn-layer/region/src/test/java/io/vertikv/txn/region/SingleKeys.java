@@ -43,10 +43,11 @@ public record SingleKeys() implements KeyUnits {
   @Override
   public boolean isPlain(byte[] start, byte[] value) { return value.length == 0 || value[0] != '!'; }
 
-  /** The command is a key, a blank, and a text to append. Counter 0 counts new keys. The text "fail" fails, and "slow" needs a worker. */
+  /** The command is a key, a blank, and a text to append. Counter 0 counts new keys. The text "fail" fails, "slow" needs a worker, and "tell" has a task. */
   @Override
   public boolean runDelegated(Tx tx, byte[] command) {
     String[] words = TestOperation.text(command).split(" ", 2);
+    if (words[1].equals("tell")) tx.execution().afterCommit(() -> {});
     if (words[1].equals("slow")) tx.execution().takeTime();
     if (tx.get(TestOperation.bytes(words[0])) == null) tx.countKey(TestOperation.bytes(words[0]), 0, 1);
     TestOperation.append(words[0], words[1]).run(tx);

@@ -47,4 +47,12 @@ class WrittenRangesTest {
     assertEquals(List.of(KeyRange.ALL), written.ranges(3));
     assertEquals(4, written.copies(4));
   }
+
+  @Test
+  void confirmingKnownRangesForgetsNothing() {
+    write(1);
+    written.has(2);
+    assertEquals(List.of(route(1, 0).range()), written.ranges(3));
+    assertEquals(3, written.copies(3));
+  }
 }

@@ -117,6 +117,10 @@ class CutEstimateTest {
       List<byte[]> cuts = CutSearch.find(reads.of(engine), KeyRange.ALL, UNITS, CutSearch.Weight.BYTES, 10);
       assertEquals(List.of(100, 101), cuts.stream().map(CutSearchTest::unit).toList());
       assertEquals(200 + CutSearch.UNIT_BYTES_READ / ROW_BYTES, reads.rows, 20.0);
+
+      assertEquals(List.of(100), CutSearch.find(engine, upToIt, UNITS, CutSearch.Weight.BYTES, 2).stream()
+          .map(CutSearchTest::unit).toList());
+      assertEquals(100, unit(CutSearch.find(engine, KeyRange.ALL, UNITS, CutSearch.Weight.UNITS, 2).getFirst()), 2);
     }
   }
 

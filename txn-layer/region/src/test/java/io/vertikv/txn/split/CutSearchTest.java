@@ -141,4 +141,15 @@ class CutSearchTest {
     List<byte[]> cuts = CutSearch.find(engine, range, UNITS, CutSearch.Weight.BYTES, 4);
     assertEquals(List.of(3), cuts.stream().map(CutSearchTest::unit).toList());
   }
+
+  @Test
+  void aBorderOutlivesTheThinningOfPlaces() {
+    for (int unit = 1; unit < 3 * CutSearch.PLACES_MAX; unit++) put(unit, 1, 10);
+    for (byte[] cut : find(CutSearch.Weight.UNITS, 6)) assertEquals(3, cut.length, "at " + unit(cut));
+  }
+
+  @Test
+  void aNameIsPrintedWithoutQuotesOrControlCharactersInside() {
+    assertEquals("\"a\\x22\\x5c\\x7f\\x0a\\x80\"", KeyUnits.printable(new byte[]{'a', '"', '\\', 0x7F, '\n', -128}));
+  }
 }

@@ -1,7 +1,9 @@
 package io.vertikv.txn.region.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
@@ -14,6 +16,7 @@ import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
@@ -29,8 +32,10 @@ import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.mvcc.MvccReader;
+import io.vertikv.txn.region.FaultyEngine;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RequestLimits;
+import io.vertikv.txn.region.Rows;
 import io.vertikv.txn.region.TestLoggers;
 import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.batch.Batch;
@@ -164,5 +169,43 @@ class ApplyMemoryTest {
     ByteWriter out = new ByteWriter();
     RegionWrite.encode(rows, 1, index, KeptHistory.of(false, HistoryScope.NONE), out);
     return new LogEntry(index, 1, EntryKind.COMMAND, new EntryBytes(out.toBytes()));
+  }
+
+  @Test
+  void aFullDiskEndsALeaseOfSnapshotsAlone() {
+    RegionApplier applier = filled(ChangeFormat.NOTHING);
+    memory.applied().leases = RetentionLeases.NONE
+        .with(new RetentionLease(Bytes.of(key(0)), Set.of(RetentionLease.Kind.SNAPSHOT), 0, 0, Long.MAX_VALUE));
+    diskFull = true;
+    apply(applier, entry(0, ROWS, null));
+    assertEquals(memory.applied().commitTs, memory.applied().historyFloor);
+    assertEquals(memory.applied().commitTs, AppliedState.read(engine, 2, ReadTier.DISK).versionsFloor);
+  }
+
+  @Test
+  void aLeaseThatLapsesWithAnEntryGetsNoChangesOfIt() {
+    RegionApplier applier = new RegionApplier(2, engine, memory, RegionConfig.defaults(), new HistoryHolds(0),
+        ApplyMemoryTest::describeDeletions);
+    memory.applied().leases = RetentionLeases.NONE
+        .with(new RetentionLease(Bytes.of(key(0)), Set.of(RetentionLease.Kind.CHANGES), 0, 0, 1));
+    apply(applier, entry(0, 1, null));
+    apply(applier, entry(1, 2, null));
+    assertEquals(List.of(), loggedRows(0));
+    assertEquals(memory.applied().commitTs, memory.applied().changesFloor);
+  }
+
+  @Test
+  void historyThatCannotBeWrittenIsDroppedOnlyOnAFullDisk() {
+    FaultyEngine faulty = new FaultyEngine(engine);
+    HistoryWriter history = new HistoryWriter(faulty);
+    faulty.failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.DISK_FULL);
+    history.putDirectly(key(0), new byte[MIB]);
+    faulty.failing.clear();
+    history.putDirectly(key(1), new byte[MIB]);
+    assertFalse(history.finish());
+    assertEquals(0, Rows.count(engine, Family.HISTORY, KeyRange.ALL));
+
+    faulty.failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.IO);
+    assertThrows(EngineFailure.class, () -> history.putDirectly(key(2), new byte[MIB]));
   }
 }

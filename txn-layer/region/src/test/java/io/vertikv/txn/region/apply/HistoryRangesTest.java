@@ -1,9 +1,21 @@
 package io.vertikv.txn.region.apply;
 
+import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.Span;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
+import io.vertikv.txn.mvcc.HistoryCollector;
+import io.vertikv.txn.mvcc.HistoryKeys;
 import io.vertikv.txn.mvcc.HistoryRanges;
+import io.vertikv.txn.mvcc.HistoryScope;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -31,5 +43,34 @@ class HistoryRangesTest {
           HistoryRanges.of(some).or(HistoryRanges.of(more)).overlaps(region),
           () -> some + " and " + more + " with " + region);
     }
+  }
+
+  @Test
+  void unionsOfTheSameKeysAreEqual() {
+    KeyRange low = new KeyRange(new byte[]{1}, new byte[]{2});
+    KeyRange high = new KeyRange(new byte[]{5}, new byte[]{6});
+    assertEquals(HistoryRanges.of(List.of(low, high)), HistoryRanges.of(List.of(high, low, high)));
+    assertNotEquals(HistoryRanges.of(List.of(low)), HistoryRanges.of(List.of(high)));
+  }
+
+  @Test
+  void anEmptyKeyIsNoRawKeyAndAnEmptyRangeHasNoVersions() {
+    assertFalse(HistoryScope.RAW.has(new Span().of(new byte[]{'r'}, 0, 0)));
+    assertTrue(HistoryKeys.versionsOf(new KeyRange(new byte[]{1}, new byte[]{1})).isEmpty());
+  }
+
+  @Test
+  void aStepOfACollectionIsLimitedByTheBytesThatItDrops() {
+    MemoryEngine engine = new MemoryEngine();
+    for (String start : List.of("a", "b", "c"))
+      engine.write(new EngineBatch().put(Family.HISTORY, HistoryKeys.of(bytes(start.repeat(600_000)), 5), new byte[9]));
+    HistoryCollector collector = new HistoryCollector(engine, KeyRange.ALL);
+    List<Integer> dropped = new ArrayList<>();
+    while (!collector.done()) {
+      EngineBatch drops = new EngineBatch();
+      collector.step(5, 100, drops);
+      dropped.add(drops.count());
+    }
+    assertEquals(List.of(2, 1), dropped);
   }
 }

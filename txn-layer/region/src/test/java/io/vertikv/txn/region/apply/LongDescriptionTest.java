@@ -149,4 +149,25 @@ class LongDescriptionTest {
     }).run(() -> false);
     assertThrows(EngineFailure.class, () -> apply(entry));
   }
+
+  @Test
+  void anEntryIsNotAppliedBeforeItIsDescribedNorAnotherInItsPlace() {
+    postponed(emitting(20));
+    assertThrows(IllegalStateException.class, () -> apply(entry));
+    open(emitting(20));
+    apply(entry).preparation().run(() -> false);
+    assertThrows(IllegalStateException.class, () -> apply(entry(3, NEW_ROW, new byte[1])));
+    assertNull(engine.get(Family.WRITE, NEW_ROW, ReadTier.DISK));
+  }
+
+  @Test
+  void damageThatAShortDescriptionFindsIsThrownAndEndsNoLease() {
+    open((_, _) -> {
+      throw new EngineFailure(EngineFailure.Kind.CORRUPTION, "expected by this test", null);
+    });
+    apply(entry(1, OLD_ROW, new byte[1]));
+    long floor = applier.changesFloor();
+    assertThrows(EngineFailure.class, () -> apply(entry));
+    assertEquals(floor, applier.changesFloor());
+  }
 }

@@ -4,7 +4,10 @@ import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.raft.log.EntryKind;
@@ -19,12 +22,16 @@ import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.action.Effects;
 import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.mvcc.Versioned;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.RequestGroup;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -173,5 +180,23 @@ class PartEntryTest {
       byte[] other = Arrays.copyOf(whole, end);
       if (end != whole.length) assertThrows(MalformedBytes.class, () -> ClosingEntry.forgottenBy(other));
     }
+  }
+
+  @Test
+  void aCacheTakesTheRowsOfAPartOnlyIfThatIsNotInDoubt() {
+    List<String> keys = new ArrayList<>();
+    assertFalse(WrittenVersions.read(PartEntry.inDoubt(entry(parse(PART))), (key, _) -> keys.add(text(key))));
+    assertEquals(List.of(), keys);
+    assertTrue(WrittenVersions.read(entry(parse(PART)), (key, _) -> keys.add(text(key))));
+    assertEquals(List.of("k", "l"), keys);
+  }
+
+  @Test
+  void aCacheOutlivesOnlyTheOtherEntriesThatChangeNoRow() {
+    BiConsumer<byte[], Versioned> none = (_, _) -> fail();
+    for (EntryBytes kept : List.of(CheckEntry.payload(), ClosingEntry.payload(List.of(3L))))
+      assertTrue(WrittenVersions.read(new LogEntry(12, 3, EntryKind.COMMAND, kept), none));
+    for (int kind : new int[]{RegionLogEntry.SPLIT, RegionLogEntry.COUNTED_DIVISION, RegionLogEntry.TAKE_OVER, 0x7f})
+      assertFalse(WrittenVersions.read(entry(new byte[]{(byte) kind}), none));
   }
 }

@@ -5,6 +5,7 @@ import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.ByteReader;
@@ -18,6 +19,7 @@ import io.vertikv.txn.PackedRows;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
@@ -377,5 +379,29 @@ class RegionWriteTest {
       }
     });
     return String.join(", ", told);
+  }
+
+  @Test
+  void rowsThatFillAGapAreNoTableBesideOtherWrites() {
+    for (boolean deletesRange : List.of(false, true)) {
+      Batch batch = new Batch(1);
+      batch.commitTs = 7;
+      batch.bulk = Batch.Bulk.filling(new PackedRows().add(List.of(new OverlayCursor.Entry(bytes("a"), bytes("x")))));
+      if (deletesRange) batch.deletedRanges.add(new KeyRange(bytes("b"), bytes("c")));
+      else batch.states.add(row(batch, "b", null));
+      ByteWriter out = new ByteWriter();
+      RegionWrite.encode(batch, 1, 9, KeptHistory.NOTHING, out);
+      assertEquals(RegionLogEntry.WRITE_V2, out.toByteArray()[0]);
+      String told = read(HexFormat.of().formatHex(out.toByteArray()));
+      assertTrue(told.contains("put a x") && told.contains(deletesRange ? "range 62-63" : "delete b"), told);
+    }
+  }
+
+  @Test
+  void aFloorOfChangesAboveTheLastWriteIsStored() {
+    AppliedState state = new AppliedState();
+    state.commitTs = 5;
+    state.changesFloor = 9;
+    assertEquals(9, AppliedState.decode(state.encode()).changesFloor);
   }
 }

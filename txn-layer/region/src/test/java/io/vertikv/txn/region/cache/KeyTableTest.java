@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import io.vertikv.txn.mvcc.Versioned;
 import io.vertikv.txn.region.batch.KeyState;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,5 +67,14 @@ class KeyTableTest {
       }
       assertEquals(1 + length, hashes.size(), "length " + length);
     }
+  }
+
+  @Test
+  void keysWithTheSameHashKeepTheirOwnRows() {
+    RowObjects objects = new RowObjects(_ -> {});
+    List<KeyState> rows = List.of(new KeyState(new byte[]{1}, 7), new KeyState(new byte[]{2}, 7));
+    rows.forEach(objects::add);
+    for (KeyState row : rows) assertSame(row, objects.find(row.key, 7));
+    assertNull(objects.find(new byte[]{3}, 7));
   }
 }

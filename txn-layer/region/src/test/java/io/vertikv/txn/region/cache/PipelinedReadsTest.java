@@ -3,7 +3,9 @@ package io.vertikv.txn.region.cache;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.KeyUsage;
@@ -12,11 +14,14 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.mvcc.Versioned;
 import io.vertikv.txn.region.DirectRead;
 import io.vertikv.txn.region.RegionTraffic;
+import io.vertikv.txn.region.TestDirectRead;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.direct.DirectReader;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +31,7 @@ class PipelinedReadsTest {
   private static final byte[] A = bytes("a");
   private static final byte[] B = bytes("b");
   private static final byte[] C = bytes("c");
+  private static final byte[] ELSEWHERE = bytes("of another store");
 
   private final KeyTable table = new KeyTable(new CacheBudget(CACHE_BYTES), 1, new UnappliedBatches());
   private final VirtualRegionLoop loop = new VirtualRegionLoop();
@@ -34,7 +40,7 @@ class PipelinedReadsTest {
   private final List<String> lookedUp = new ArrayList<>();
   private final DirectReader reader = new DirectReader(loop, key -> {
     lookedUp.add(text(key));
-    return table.shared();
+    return Arrays.equals(key, ELSEWHERE) ? null : table.shared();
   }, new SplittableRandom(1));
 
   @BeforeEach
@@ -102,5 +108,25 @@ class PipelinedReadsTest {
     reader.forgetUpcoming();
     assertEquals("b1", read(B));
     assertEquals(List.of("a", "b", "c", "b"), lookedUp);
+  }
+
+  @Test
+  void anAnnouncedKeyOfAnotherStoreIsRefusedAndTheNextOneGetsItsOwnRow() {
+    assertEquals("a1", read(A, ELSEWHERE, C));
+    assertNull(read(ELSEWHERE));
+    assertEquals("c1", read(C));
+  }
+
+  @Test
+  void aReadOfSeveralKeysTakesNoAnnouncedRow() {
+    List<String> values = new ArrayList<>();
+    assertTrue(TestDirectRead.run(reader, loop, tx -> Stream.of(B, A).forEach(key -> values.add(text(tx.get(key)))),
+        "b", "a"));
+    assertEquals(List.of("b1", "a1"), values);
+  }
+
+  @Test
+  void aReadThatGoesOnToAKeyOfAnotherStoreIsRefused() {
+    assertFalse(TestDirectRead.run(reader, loop, tx -> tx.get(ELSEWHERE), "a"));
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.KeyUsage;
 import io.vertikv.txn.SharedSettings;
@@ -155,5 +156,41 @@ class SharedRowsTest {
       stopped = true;
     }
     writer.get();
+  }
+
+  @Test
+  void rowsOfRegionsWithDifferentSettingsAreNotReadTogether() {
+    VirtualRegionLoop loop = new VirtualRegionLoop();
+    KeyTable other = new KeyTable(new CacheBudget(1 << 20), 1, new UnappliedBatches());
+    table.offer(bytes("a"), new Versioned(bytes("1"), 7));
+    other.offer(bytes("b"), new Versioned(bytes("2"), 7));
+    shared.open(REGION, false, false, 0);
+    DirectReader reader = new DirectReader(loop, key -> key[0] == 'a' ? shared : other.shared(),
+        new SplittableRandom(1));
+    for (SharedSettings settings : List.of(SharedSettings.NONE, new SharedSettings(1, Bytes.utf8("swapped")))) {
+      other.shared().close();
+      other.shared().open(new SharedRows.Region(KeyRange.ALL, settings, KeyUsage.NONE, REGION.traffic(), _ -> true),
+          false,
+          false, 0);
+      assertEquals(settings.number() == 0, TestDirectRead.run(reader, loop, tx -> tx.get(bytes("b")), "a", "b"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nothing", "clear", "region"})
+  void aRowWithItsOldVersionHasChangedIfTheTableWasClearedOrTheRegionHasChanged(String change) {
+    Versioned version = new Versioned(bytes("1"), 7);
+    table.offer(bytes("a"), version);
+    shared.open(REGION, false, false, 0);
+    SharedRows.Row row = new SharedRows.Row().locate(shared, bytes("a"));
+    assertTrue(shared.read(row));
+    shared.close();
+    if (change.equals("clear")) table.clear();
+    table.offer(bytes("a"), version);
+    shared.open(change.equals("region")
+        ? new SharedRows.Region(KeyRange.prefix(bytes("a")), SharedSettings.NONE, KeyUsage.NONE, REGION.traffic(),
+            _ -> true)
+        : REGION, false, false, 0);
+    assertEquals(change.equals("nothing"), shared.isUnchanged(row));
   }
 }

@@ -7,9 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.background.BackgroundShare;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.region.CountedReads;
 import io.vertikv.txn.region.FaultyEngine;
@@ -20,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,5 +117,48 @@ class ScrubFailuresTest {
     assertEquals(List.of(TABLE), engine.verified);
     engine.failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.IO);
     assertThrows(EngineFailure.class, () -> passDays(7));
+  }
+
+  @Test
+  void aStoppedScrubNeitherReadsNorWrites() {
+    engine.addTable(TABLE, Family.META, "", "");
+    engine.addTable("3.sst", Family.META, "", "");
+    engine.damaged.add(TABLE);
+    while (engine.verified.isEmpty()) {
+      loop.step(DAY);
+      scrub.everySecond();
+      loop.turns(1);
+    }
+    scrub.stop();
+    engine.failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.IO);
+    passDays(8);
+    assertEquals(List.of(TABLE), engine.verified);
+  }
+
+  @Test
+  void aTableThatCannotBeVerifiedIsReportedAndCostsNoReplica() {
+    engine.addTable(TABLE, Family.WRITE, "", "");
+    engine.failing.put(FaultyEngine.Call.VERIFY, EngineFailure.Kind.CORRUPTION);
+    passDays(2);
+    assertTrue(scrub.fault().orElseThrow().contains(TABLE));
+    assertEquals(List.of(), quarantined);
+  }
+
+  @Test
+  void aScheduleOfAnUnknownVersionIsRefused() {
+    CheckRecords records = new CheckRecords(engine, Runnable::run);
+    new CheckSchedule(records, DAY, _ -> ComparedRegions.Need.CHANGED).next(loop.wallMillis(), Set::of, _ -> true);
+    try (EngineCursor stored = engine.cursor(Family.META, KeyRange.ALL, ReadTier.DISK)) {
+      assertTrue(stored.next());
+      engine.write(new EngineBatch().put(Family.META, stored.key(), new ByteWriter().u8(2).u64(1).toByteArray()));
+    }
+    assertThrows(MalformedBytes.class, () -> new CheckSchedule(records, DAY, _ -> ComparedRegions.Need.CHANGED));
+  }
+
+  @Test
+  void aCheckOnRequestHasARateAlsoWithoutASchedule() {
+    CheckRate rate = new CheckRate(CheckConfig.of(0, 0));
+    rate.storeHas(1L << 40);
+    assertEquals(16 << 20, rate.ofComparisons());
   }
 }

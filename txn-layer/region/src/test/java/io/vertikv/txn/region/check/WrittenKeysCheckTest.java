@@ -2,6 +2,7 @@ package io.vertikv.txn.region.check;
 
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.health.StoreCondition;
 import io.vertikv.store.health.StoreConditions;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.GroupMessage;
@@ -22,18 +24,22 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.CountedReads;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.apply.CheckedKeys;
 import io.vertikv.txn.region.apply.KeyPrefixes;
 import io.vertikv.txn.region.replica.SafeQuarantine;
+import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,12 +54,15 @@ class WrittenKeysCheckTest {
 
   private final CountedReads reads = new CountedReads();
   private final List<ConsistencyChecks> checks = new ArrayList<>();
+  private final List<StoreConditions> conditions = Stream.generate(StoreConditions::new).limit(TestReplicas.COUNT)
+      .toList();
   private ClusterVersion version = ClusterVersion.newest();
   @TempDir
   private Path folder;
   private TestReplicas replicas;
   private TestReplica leader;
   private long silentStore;
+  private long laterStore;
 
   private final class Wire implements Transport {
     @Override
@@ -63,6 +72,7 @@ class WrittenKeysCheckTest {
     public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
       replicas.loop.execute(() -> {
         if (store == silentStore) reply.failed(RequestFailure.NOT_SENT);
+        else if (store == laterStore) reply.answered(new byte[]{2, 0, 0});
         else checks.get((int) store - 1).asked(leader.store, payload, reply::answered);
       });
     }
@@ -77,7 +87,8 @@ class WrittenKeysCheckTest {
     for (TestReplica each : replicas.all())
       checks.add(new ConsistencyChecks(new ConsistencyChecks.Environment(each.store, replicas.loop, new Wire(),
           reads.of(each.engine), replicas.loop::execute, each.host, CheckConfig.of(DAY, 1L << 30), _ -> each.serves(),
-          () -> false, version, new BackgroundShare(1)), new SafeQuarantine((_, _) -> false), new StoreConditions()));
+          () -> false, version, new BackgroundShare(1)), new SafeQuarantine((_, _) -> false),
+          conditions.get((int) each.store - 1)));
     leader = replicas.leader();
     write(tx -> {
       for (int i = 0; i < rows; i++) {
@@ -264,5 +275,101 @@ class WrittenKeysCheckTest {
     checks.forEach(ConsistencyChecks::stop);
     atLeader().check(TestReplicas.REGION, _ -> {});
     assertEquals(0, nextDayWithOneWrite());
+  }
+
+  private CheckResult checkAtLeader() {
+    List<CheckResult> results = new ArrayList<>();
+    atLeader().check(TestReplicas.REGION, results::add);
+    replicas.loop.until(() -> !results.isEmpty());
+    return results.getFirst();
+  }
+
+  private boolean reportsFault(TestReplica at) {
+    return conditions.get((int) at.store - 1).present().containsKey(StoreCondition.REPLICAS_DIFFER);
+  }
+
+  private void change(TestReplica replica, int row) {
+    replica.engine.write(new EngineBatch().delete(Family.WRITE, key(row)));
+  }
+
+  @Test
+  void noReplicaIsBlamedIfAllThreeDiffer() throws IOException {
+    start(3);
+    change(leader, 1);
+    change(follower(), 2);
+    CheckResult result = checkAtLeader();
+    assertEquals(CheckResult.Outcome.FAULTY, result.outcome());
+    assertFalse(result.detail().contains(CheckAnswer.KEPT.text()), result.detail());
+  }
+
+  @Test
+  void aSecondRoundThatBlamesOtherReplicasConfirmsNothing() throws IOException {
+    start(3);
+    change(follower(), 1);
+    List<CheckResult> results = new ArrayList<>();
+    atLeader().check(TestReplicas.REGION, results::add);
+    replicas.loop.until(() -> atLeader().suspicions() == 1);
+    change(leader, 1);
+    replicas.loop.until(() -> !results.isEmpty());
+    assertTrue(results.getFirst().detail().startsWith("a second check did not confirm"), results.toString());
+  }
+
+  @Test
+  void aReportedFaultEndsOnceAnotherLeaderHasCheckedOrTheReplicaHasLeft() throws IOException {
+    start(3);
+    change(follower(), 1);
+    TestReplica first = leader;
+    assertEquals(CheckResult.Outcome.FAULTY, checkAtLeader().outcome());
+    atLeader().everySecond();
+    assertTrue(reportsFault(first));
+
+    TestReplica next = follower();
+    assertTrue(leader.region.reconfiguration().transferLeader(next.store));
+    leader = replicas.leader(List.of(next));
+    assertEquals(CheckResult.Outcome.FAULTY, checkAtLeader().outcome());
+    assertFalse(reportsFault(first));
+    assertTrue(reportsFault(next));
+
+    assertEquals(1, atLeader().rangeVersion(TestReplicas.REGION));
+    leader.host.remove(TestReplicas.REGION);
+    atLeader().everySecond();
+    assertFalse(reportsFault(next));
+    assertEquals(0, atLeader().rangeVersion(TestReplicas.REGION));
+  }
+
+  @Test
+  void aSnapshotThatNobodyAsksForIsReleased() throws IOException {
+    start(1);
+    long index = leader.region.reconfiguration().proposeCheck();
+    replicas.loop.elapse(100);
+    for (int second = 0; second <= 30; second++) atLeader().everySecond();
+    List<CheckAnswer> answers = new ArrayList<>();
+    atLeader().asked(leader.store,
+        new CheckRequest.Read(TestReplicas.REGION, leader.store, index, false, CheckedKeys.ALL).encode(),
+        answer -> answers.add(CheckAnswer.decode(answer)));
+    assertEquals(List.of(CheckAnswer.BEHIND), answers);
+  }
+
+  @Test
+  void anAnswerOfALaterVersionSaysNothingAboutTheData() throws IOException {
+    start(1);
+    laterStore = follower().store;
+    CheckResult result = checkAtLeader();
+    assertEquals(CheckResult.Outcome.NOT_CHECKED, result.outcome());
+    assertTrue(result.detail().contains("sent an answer of version 2"), result.detail());
+  }
+
+  @Test
+  void aSplitBetweenTheRoundsConfirmsNothing() throws IOException {
+    start(3);
+    change(follower(), 1);
+    reads.bytes = 0;
+    List<CheckResult> results = new ArrayList<>();
+    atLeader().check(TestReplicas.REGION, results::add);
+    replicas.loop.until(() -> reads.bytes > 0);
+    leader.region.reconfiguration().split(leader.region.region().epoch(),
+        List.of(new SplitChild(10, bytes("m"), Map.of(1L, 11L, 2L, 12L, 3L, 13L))), new SplitOutcome());
+    replicas.loop.until(() -> !results.isEmpty());
+    assertTrue(results.getFirst().detail().startsWith("a second check did not confirm"), results.toString());
   }
 }

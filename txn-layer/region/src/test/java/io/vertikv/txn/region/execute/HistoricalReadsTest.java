@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
@@ -24,14 +26,21 @@ import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.action.TransactionRecord.State;
+import io.vertikv.txn.lease.RetentionLease;
+import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -310,5 +319,42 @@ class HistoricalReadsTest {
     replicas.loop.until(waits::isDone);
 
     assertInstanceOf(RegionFailure.TooOld.class, waits.failure, "it read " + waits.result);
+  }
+
+  @Test
+  void aLeaseDoesNotLetAReadIgnoreDeletionsFromBeforeItsChangesBegin() {
+    long before = now();
+    leader.run(put("a", "1"));
+    Bytes name = Bytes.utf8("backup");
+    leader.run(new TestOperation(Mode.WRITE, null, tx -> {
+      LeaderDuties.of(tx).retain(RetentionLeases.NONE.with(new RetentionLease(name,
+          Set.of(RetentionLease.Kind.CHANGES, RetentionLease.Kind.SNAPSHOT), before, 0, Long.MAX_VALUE)));
+      return "OK";
+    }));
+    Look early = new Look(before, "a", tx -> tx.region().ignoreDeletions(name));
+    Look covered = new Look(now(), "a", tx -> tx.region().ignoreDeletions(name));
+    leader.run(early, covered);
+    assertInstanceOf(RegionFailure.TooOld.class, early.failure);
+    assertEquals(false, covered.result);
+  }
+
+  @Test
+  void aScanForGarbageThatASplitInterruptsIsDueAgain() {
+    leader.run(put("a", "1"), put("z", "1"));
+    leader.run(put("a", "2"), put("z", "2"));
+    replicas.loop.elapse(100);
+    List<Runnable> jobs = new ArrayList<>();
+    leader.holdWorkers(jobs);
+    AtomicBoolean done = new AtomicBoolean();
+    leader.region.applied().scanForGarbage(() -> done.set(true));
+    leader.releaseWorkers();
+    SplitOutcome outcome = new SplitOutcome();
+    leader.region.reconfiguration().split(leader.region.region().epoch(),
+        List.of(new SplitChild(10, bytes("m"), Map.of(1L, 11L, 2L, 12L, 3L, 13L))), outcome);
+    replicas.loop.until(() -> outcome.told != null);
+    long afterSplit = leader.region.applied().garbage().forgotten();
+    jobs.forEach(Runnable::run);
+    replicas.loop.until(done::get);
+    assertTrue(leader.region.applied().garbage().forgotten() > afterSplit);
   }
 }

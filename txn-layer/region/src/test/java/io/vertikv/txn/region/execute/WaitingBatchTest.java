@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
@@ -158,5 +159,42 @@ class WaitingBatchTest {
     TestOperation read = get("a");
     replicas.leader(replicas.others(leader)).run(read);
     assertEquals("old", read.result);
+  }
+
+  @Test
+  void aStuckRangeDeletionIsUnknownAndItsLaneIsRefusedAndRunsAgainLater() {
+    Lane lane = new Lane();
+    TestOperation alone = new TestOperation(Mode.EXCLUSIVE, lane, tx -> {
+      tx.region().deleteRange(KeyRange.prefix(bytes("a")));
+      return "OK";
+    });
+    TestOperation behind = clientGet("b", lane);
+    replicas.others(leader).forEach(follower -> follower.disksPaused = true);
+    leader.submit(alone, behind);
+    replicas.loop.elapse(31_000);
+    assertInstanceOf(RegionFailure.Unknown.class, alone.failure);
+    assertInstanceOf(RegionFailure.Unavailable.class, behind.failure);
+
+    replicas.others(leader).forEach(follower -> follower.disksPaused = false);
+    TestOperation deleted = clientGet("a", lane);
+    TestOperation kept = clientGet("b", lane);
+    leader.run(deleted, kept);
+    assertNull(deleted.failure);
+    assertNull(deleted.result);
+    assertEquals("old", kept.result);
+  }
+
+  @Test
+  void aReadThatIsSentAgainWaitsBehindTheBatchBecauseItMayHaveToBeRemembered() {
+    hold(put("a", "new"));
+    TestOperation first = clientGet("b", null).named(new RequestId(7, 1, false));
+    TestOperation again = clientGet("b", null).named(new RequestId(8, 1, true));
+    leader.submit(first, again);
+    replicas.loop.elapse(5);
+    assertTrue(first.isDone());
+    assertFalse(again.isDone());
+    replicas.clock.goOn();
+    replicas.loop.until(again::isDone);
+    assertEquals("old", again.result);
   }
 }

@@ -2,8 +2,10 @@ package io.vertikv.txn.region.lock;
 
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.put;
+import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.Bytes;
@@ -14,6 +16,7 @@ import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.TestOperation;
@@ -175,5 +178,48 @@ class PreparedTransactionTest {
     assertFalse(patient.isDone());
     participate(ID.name(), Participant::unlock);
     assertEquals(true, patient.result);
+  }
+
+  @Test
+  void aTransactionThatClearsTheRegionReadsItItself() {
+    prepare(List.of(), Participant.Reach.ALL_ALONE);
+    assertEquals("1", submit(new TestOperation(Mode.READ, null, tx -> {
+      LeaderDuties.of(tx).actFor(Bytes.of(RECORD));
+      return text(tx.get(UNIT));
+    })).result);
+  }
+
+  @Test
+  void aWorkerReadsTheUnitThatItsOwnTransactionHolds() {
+    prepareTheUnit();
+    assertTrue(ofClient(tx -> {
+      LeaderDuties.of(tx).actFor(Bytes.of(RECORD));
+      tx.execution().takeTime();
+      assertEquals("1", text(tx.get(UNIT)));
+    }).isDone());
+  }
+
+  @Test
+  void aReadThatComesBackFromAWorkerAfterTheLeadershipHasEndedWaitsForNothing() {
+    prepareTheUnit();
+    List<Runnable> jobs = new ArrayList<>();
+    leader.holdWorkers(jobs);
+    TestOperation read = onWorker(tx -> tx.get(UNIT));
+    leader.region.end();
+    jobs.forEach(Runnable::run);
+    replicas.loop.elapse(1);
+    assertInstanceOf(RegionFailure.NotLeader.class, read.failure);
+  }
+
+  @Test
+  void aWorkerConfirmsOnlyTheClosureThatHeldWhenItsStepLeftTheLoop() {
+    long since = (Long) step(ID.name(), duties -> duties.close(0, false, 0)).result;
+    for (long asked : List.of(0L, since, since + 1)) {
+      assertEquals(asked > since ? 0 : since, submit(new TestOperation(Mode.READ, null, tx -> {
+        LeaderDuties.of(tx).actFor(ID.name());
+        tx.execution().takeTime();
+        return LeaderDuties.of(tx).close(asked, false, 0);
+      })).result);
+    }
   }
 }

@@ -10,6 +10,7 @@ import io.vertikv.txn.WatchedRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RangeWatchTest {
@@ -72,5 +73,14 @@ class RangeWatchTest {
       watch.written(bytes(common + written));
       assertFalse(watch.isUnchanged(range));
     }
+  }
+
+  @Test
+  void anOperationThatHasVisitedTooManyBoundariesConfirmsNothingMore() {
+    for (int i = 0; i < 1_000; i++) watch(2 * i + 1, 2 * i + 2);
+    WatchedRange whole = watch(0, 1 << 24);
+    assertTrue(IntStream.range(0, 1_000).anyMatch(_ -> !watch.isUnchanged(whole)));
+    watch.beginOperation();
+    assertTrue(watch.isUnchanged(whole));
   }
 }

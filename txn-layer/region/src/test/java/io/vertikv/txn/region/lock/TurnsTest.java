@@ -2,6 +2,7 @@ package io.vertikv.txn.region.lock;
 
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.put;
+import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,12 +13,15 @@ import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.Waiter;
+import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,5 +114,55 @@ class TurnsTest {
     else replicas.loop.elapse(5_000);
     take(LATER_TICKET);
     assertEquals(true, isReserved());
+  }
+
+  @Test
+  void aClientWaitsOnlyForTheTurnOfAnEarlierOne() {
+    assertEquals(false, submit(tx -> LeaderDuties.of(tx).enterTurn(bytes("k"), new TransactionId(0, 1))).result);
+    TestOperation later = submit(tx -> LeaderDuties.of(tx).enterTurn(bytes("k"), LATER_TICKET));
+    assertFalse(later.isDone());
+    pass(TICKET);
+    assertEquals(false, later.result);
+  }
+
+  /** Waits for the key "q", and then needs the key "z" too. */
+  private TestOperation blockedClient() {
+    Waiter place = new Waiter("q", false, 0);
+    TestOperation blocked = new TestOperation(Mode.WRITE, null, tx -> {
+      byte[] element = tx.get(bytes("q"));
+      if (element == null) {
+        tx.execution().await(place, List.of(bytes("q")));
+        return null;
+      }
+      tx.put(bytes("z"), element);
+      tx.delete(bytes("q"));
+      return text(element);
+    });
+    leader.submit(blocked);
+    replicas.loop.elapse(1);
+    return blocked;
+  }
+
+  private void step(Lock.Intent wish, String unit) {
+    submit(tx -> {
+      new Lock(wish, LATER_TICKET, List.of(bytes(unit))).run(tx);
+      return "OK";
+    });
+  }
+
+  @Test
+  void aWokenClientThatWaitsForALockKeepsItsElementOnlyForATurnAndBlamesNoNode() {
+    pass(TICKET);
+    TestOperation blocked = blockedClient();
+    step(Lock.Intent.TAKE, "z");
+    leader.run(put("q", "element"));
+    TestOperation later = submit(tx -> LeaderDuties.of(tx).enterTurn(bytes("q"), TICKET));
+    assertFalse(blocked.isDone() || later.isDone());
+    replicas.loop.elapse(Turns.TURN_MILLIS_MAX);
+    assertEquals(false, later.result);
+    take(TICKET);
+    assertEquals(true, isReserved());
+    step(Lock.Intent.FREE, "z");
+    assertEquals("element", blocked.result);
   }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.replica;
 
+import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.get;
 import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -95,5 +96,34 @@ class CoveredReplicasTest {
     assertFalse(makeRoom(1));
     assertEquals(List.of("x"), third.keys(Family.WRITE));
     assertTrue(third.isIdle());
+  }
+
+  @Test
+  void aReplicaThatIsBeingDestroyedIsWaitedForAndNotOpenedAgain() {
+    RegionHost.Hosted right = third.replica(RIGHT);
+    stores.loop.execute(() -> third.destroyer().bury(right, () -> {}));
+    assertTrue(makeRoom(1));
+    assertTrue(third.tombstones().has(RIGHT, 13));
+    abandonTheSnapshot();
+    assertNull(third.replica(RIGHT));
+    assertEquals(List.of(), third.keys(Family.WRITE));
+  }
+
+  @Test
+  void aStartRemovesTheReplicaThatAnInstalledSnapshotCoversAndOnlyItsKeysBeyond() throws IOException {
+    stores.run(RIGHT, put("n", "2"));
+    stores.loop.until(() -> third.keys(Family.WRITE).contains("n"));
+    RegionEpoch now = third.replica(LEFT).region().epoch();
+    EngineBatch installed = new EngineBatch();
+    new RegionRecord(new KeyRange(new byte[0], bytes("t")), new RegionEpoch(now.version() + 2, now.confVersion()))
+        .put(LEFT, installed);
+    third.engine.write(installed);
+    third.engine.flush();
+    third.crash();
+    third.start();
+    assertNull(third.replica(RIGHT));
+    assertTrue(third.tombstones().of(RIGHT));
+    assertFalse(third.hasLog(RIGHT));
+    assertEquals(List.of("n"), third.keys(Family.WRITE));
   }
 }

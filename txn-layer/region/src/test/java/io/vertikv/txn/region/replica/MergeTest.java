@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.raft.log.LogMark;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.bytes.ByteWriter;
@@ -22,6 +23,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.region.RegionEpoch;
@@ -49,6 +51,8 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.apply.DueDivision;
+import io.vertikv.txn.region.apply.DuePartitions;
 import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.KeptHistory;
 import io.vertikv.txn.region.apply.RegionWrite;
@@ -58,6 +62,7 @@ import io.vertikv.txn.region.merge.MergeAnswer;
 import io.vertikv.txn.region.merge.MergeEntry;
 import io.vertikv.txn.region.merge.MergeQuestion;
 import io.vertikv.txn.region.merge.MergeState;
+import io.vertikv.txn.region.split.RegionSplit;
 import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,6 +76,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -644,7 +650,9 @@ class MergeTest {
     assertEquals(Set.of(LEFT, RIGHT), outcomes);
   }
 
-  private MergeState.Frozen frozen() { return stores.store(2).replica(RIGHT).executor().merges().mergeState().frozen(); }
+  private MergeState.Frozen frozen() {
+    return stores.store(2).replica(RIGHT).executor().merges().mergeState().frozen();
+  }
 
   private void propose(RegionHost.Hosted leader, MergeEntry... entries) {
     for (MergeEntry entry : entries) assertNotEquals(0, entry.proposeTo(leader.group()));
@@ -844,5 +852,123 @@ class MergeTest {
     assertEquals(KeyRange.ALL, logs.range());
     assertFalse(logs.isSteady(), "its resolved timestamp says nothing of the new keys");
     assertTrue(left.executor().newLogs(_ -> {}).isSteady());
+  }
+
+  @Test
+  void aFrozenRegionIgnoresASplit() {
+    freeze();
+    RegionHost.Hosted right = stores.store(2).replica(RIGHT);
+    RegionSplit split = RegionSplit.of(right.region().epoch(),
+        List.of(new SplitChild(20, bytes("t"), Map.of(11L, 21L, 12L, 22L, 13L, 23L))), right.group().membership(),
+        right.group().addresses());
+    right.group().propose(new EntryBytes(Bytes.of(split.encode())));
+    right.group().pump();
+    stores.loop.elapse(100);
+    assertTrue(right.region().range().unbounded());
+    stores.release(1);
+    awaitMerged(RIGHT, HOLDERS);
+    assertBothKeysEverywhere(LEFT);
+  }
+
+  @Test
+  void aTakeOverOfARegionThatIsFrozenForAnotherMergeStopsTheLeftReplica() {
+    freeze();
+    RegionHost.Hosted left = stores.leader(LEFT);
+    RegionEpoch frozenFor = left.region().epoch();
+    propose(left, new MergeEntry.Cancel(frozenFor));
+    stores.loop.until(() -> !left.region().epoch().equals(frozenFor));
+    propose(left, new MergeEntry.TakeOver(left.region().epoch(), RIGHT, frozen().entry()));
+    PeerStore first = stores.store(1);
+    stores.loop.until(() -> first.quarantine().holds(LEFT) && first.isIdle());
+    assertTrue(first.quarantine().all().iterator().next().reason().contains("is not frozen here"));
+    assertNotNull(first.replica(RIGHT));
+    assertEquals(List.of("a", "x"), first.keys(Family.WRITE));
+  }
+
+  @Test
+  void aTakeOverOfAFreezeThatTheStoreHasNotLoggedStopsTheLeftReplica() {
+    RegionHost.Hosted left = stores.leader(LEFT);
+    propose(left, new MergeEntry.TakeOver(left.region().epoch(), RIGHT, new LogMark(1_000, 1)));
+    stores.loop.until(() -> stores.store(1).quarantine().holds(LEFT));
+    assertTrue(stores.store(1).quarantine().all().iterator().next().reason().contains("cannot merge it"));
+    assertEquals("2", stores.run(RIGHT, get("x")).result);
+  }
+
+  @Test
+  void aLeaderThatLosesItsTermBeforeItHasAFreshTimestampLeavesTheMergedRegionToTheNextOne() {
+    freeze();
+    RegionHost.Hosted left = stores.leader(LEFT);
+    stores.clockIsStopped = true;
+    stores.release(1);
+    awaitMerged(RIGHT, HOLDERS);
+    TestOperation read = submit(left.executor(), get("x"));
+    stores.loop.elapse(10);
+    assertFalse(read.isDone());
+    left.group().resign();
+    stores.clockIsStopped = false;
+    stores.loop.until(read::isDone);
+    assertInstanceOf(RegionFailure.NotLeader.class, read.failure);
+    assertBothKeysEverywhere(LEFT);
+    stores.lead(LEFT, 1);
+    assertEquals("3", stores.run(LEFT, get("y")).result);
+  }
+
+  @Test
+  void aRegionWhoseNeighbourHasNoLeaderIsNotFrozen() {
+    stores.holdsMessages = message -> message.group() == LEFT;
+    stores.leader(LEFT).group().resign();
+    long last = stores.leader(RIGHT).group().status().lastIndex();
+    RegionExecutor right = begin(RIGHT);
+    stores.loop.until(() -> !right.merges().isMerging());
+    assertEquals(last, stores.leader(RIGHT).group().status().lastIndex());
+    stores.run(RIGHT, put("y", "3"));
+  }
+
+  @Test
+  void aRegionDoesNotDecideAMergeIntoAnotherOne() {
+    RegionHost.Hosted left = stores.leader(LEFT);
+    RegionEpoch epoch = left.region().epoch();
+    List<MergeAnswer> answers = new ArrayList<>();
+    left.executor().merges().asked(new MergeQuestion(MergeQuestion.Wish.COMMIT, RIGHT, epoch.version(), Bytes.utf8("m"),
+        new TreeSet<>(HOLDERS), new MergeState.Frozen(99, epoch, new LogMark(1, 1)), Collections.emptySortedMap()),
+        answers::add);
+    stores.loop.elapse(100);
+    assertEquals(List.of(new MergeAnswer.Unknown(1)), answers);
+    assertEquals(epoch, left.region().epoch());
+  }
+
+  @Test
+  void aTakeOverDoesNotCloseARightReplicaThatIsBeingDestroyed() throws IOException {
+    PeerStore third = stores.store(3);
+    FaultyEngine engine = third.restartFaulty();
+    stores.loop.elapse(1_000);
+    freeze();
+    engine.failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.DISK_FULL);
+    third.destroyer().bury(third.replica(RIGHT), () -> {});
+    stores.release(1);
+    awaitMerged(RIGHT, List.of(1L, 2L));
+    stores.loop.elapse(500);
+    assertFalse(third.replica(LEFT).region().range().unbounded());
+    engine.failing.clear();
+    stores.loop.until(() -> third.quarantine().holds(LEFT));
+    assertEquals(List.of("a"), third.keys(Family.WRITE));
+  }
+
+  @Test
+  void aDivisionOfRemindersForAnotherRangeOrOfAFrozenRegionDoesNothing() {
+    stores.run(RIGHT, remind("x", 0, DUE_MILLIS));
+    RegionHost.Hosted right = stores.leader(RIGHT);
+    Supplier<Object> partitions = () -> DuePartitions
+        .read(stores.store(2).engine, RIGHT, right.region().range(), ReadTier.DISK).now();
+    Object before = partitions.get();
+    for (boolean isFrozen : List.of(false, true)) {
+      if (isFrozen) freeze();
+      right.group()
+          .propose(new EntryBytes(Bytes.of(new DueDivision(right.region().epoch().version() - (isFrozen ? 0 : 1),
+              DueDivision.Portion.counted(10), new TreeSet<>(Set.of(Bytes.utf8("t")))).encode())));
+      right.group().pump();
+      stores.loop.elapse(100);
+      assertEquals(before, partitions.get());
+    }
   }
 }

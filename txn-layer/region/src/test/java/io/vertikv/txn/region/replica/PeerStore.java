@@ -177,7 +177,9 @@ final class PeerStore {
   ReplicaMover newMover() { return new ReplicaMover(life.host, life.destroyer, life); }
 
   /** Moves the replica to the loop that it is on. */
-  void move(ReplicaMover mover, long region) { mover.move(replica(region), life::assign); }
+  void move(ReplicaMover mover, long region) {
+    mover.move(replica(region), life::assign);
+  }
 
   /** Closes the replica, which keeps its data and log. Returns the task that opens it again. */
   Runnable close(long region) {

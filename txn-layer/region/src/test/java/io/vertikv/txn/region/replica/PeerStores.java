@@ -47,6 +47,8 @@ final class PeerStores {
   /** What stays on the wire. */
   Predicate<GroupMessage> holdsMessages = message -> false;
   Predicate<RequestKind> holdsRequests = kind -> false;
+  /** While it is set, the oracle gives no timestamps. */
+  boolean clockIsStopped;
   private final List<Runnable> held = new ArrayList<>();
   private final List<PeerStore> stores = new ArrayList<>();
   private final Set<Long> cutOff = new HashSet<>();
@@ -60,10 +62,10 @@ final class PeerStores {
     private int given;
 
     @Override
-    public long next() { return Timestamps.of(loop.wallMillis(), ++given); }
+    public long next() { return clockIsStopped ? 0 : Timestamps.of(loop.wallMillis(), ++given); }
 
     @Override
-    public void whenAvailable(Runnable task) { loop.execute(task); }
+    public void whenAvailable(Runnable task) { loop.schedule(WIRE_MILLIS, task); }
   }
 
   PeerStore store(long id) { return stores.get((int) id - 1); }

@@ -1,10 +1,12 @@
 package io.vertikv.txn.region.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
@@ -38,5 +40,13 @@ class QuarantineRecordTest {
         .evidence(new IllegalStateException("outer", new IllegalArgumentException("inner")));
     assertTrue(evidence.startsWith("java.lang.IllegalStateException: outer\n"), evidence);
     assertTrue(evidence.contains("inner") && evidence.contains(getClass().getSimpleName()), evidence);
+  }
+
+  @Test
+  void aRecordOfAnUnknownVersionIsRefused() {
+    MemoryEngine engine = new MemoryEngine();
+    engine.write(new EngineBatch().put(Family.META, QuarantineRecord.record(7).start(), new byte[]{2}));
+    String message = assertThrows(MalformedBytes.class, () -> QuarantineRecord.all(engine)).getMessage();
+    assertTrue(message.contains("version 2"), message);
   }
 }

@@ -445,4 +445,19 @@ class QuarantineTest {
     assertNull(replica.joint().prepare(check, () -> 0, true));
     assertEquals(0, check.runs);
   }
+
+  @Test
+  void nothingIsAppliedBehindTheEntryThatBrokeTheReplica() {
+    stores.lead(RIGHT, 11);
+    stores.loop.elapse(100);
+    stores.holdsMessages = message -> message.toPeer() == 12;
+    for (String key : List.of("w", "x", "y")) stores.run(RIGHT, put(key, "1"));
+    second.failing.applying = RIGHT;
+    stores.release(1);
+    ReplicaGuard guard = second.replica(RIGHT).guard();
+    stores.loop.until(guard::isBroken);
+    second.failing.applying = 0;
+    stores.loop.until(() -> second.replica(RIGHT) == null);
+    assertEquals(List.of("a", "z"), second.keys(Family.WRITE));
+  }
 }

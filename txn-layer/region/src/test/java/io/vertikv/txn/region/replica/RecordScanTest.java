@@ -27,6 +27,7 @@ import io.vertikv.store.group.member.ReplicaRecord;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.Rows;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -163,5 +164,18 @@ class RecordScanTest {
       for (boolean found = cursor.seek(middle); found; found = cursor.next()) seen.add(Bytes.of(cursor.key()));
     }
     return seen;
+  }
+
+  @Test
+  void aCursorThatHasFoundNothingStaysThereAndAnEmptyRangeHasNoRecord() {
+    engine.write(new EngineBatch().put(Family.META, RegionKeys.requests(1, 5), new byte[]{1}));
+    try (RecordScan scan = new RecordScan(engine, 1)) {
+      scan.advanceTo(1);
+      try (EngineCursor cursor = scan.cursor(Family.META, RegionKeys.requests(1), ReadTier.DISK)) {
+        assertFalse(cursor.seek(RegionKeys.requests(1, 6)) || cursor.next() || cursor.previous());
+      }
+      assertEquals(0,
+          Rows.count(scan, Family.META, new KeyRange(RegionKeys.requests(1, 6), RegionKeys.requests(1, 4))));
+    }
   }
 }

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.message.AppendAccepted;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
@@ -22,11 +23,15 @@ import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.CreatePeer;
 import io.vertikv.store.group.member.CreatePeerAnswer;
 import io.vertikv.store.group.member.GroupRecord;
+import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.store.group.member.Tombstone;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.txn.region.FaultyEngine;
 import io.vertikv.txn.region.apply.RowObserver;
+import io.vertikv.txn.region.split.RegionSplit;
+import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,6 +40,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores are given replicas of regions and lose them, while they run and while they die. */
 class ReplicasComeAndGoTest {
@@ -632,5 +639,38 @@ class ReplicasComeAndGoTest {
     stores.awaitGone(REGION, 3);
     assertEquals(List.of("first", "second"), noted);
     assertEquals(List.of(), third.keys(Family.WRITE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRegionInWhichTheStoreHasNoPeerIsErasedOnlyIfAPeerOfItWasRemoved(boolean wasRemoved) throws IOException {
+    fourth.crash();
+    EngineBatch batch = new EngineBatch().put(Family.WRITE, bytes("a"), bytes("left behind"));
+    new RegionRecord(LEFT, RegionEpoch.FIRST).put(77, batch);
+    if (wasRemoved) new Tombstone(77, 700).put(batch);
+    fourth.engine.write(batch);
+    if (wasRemoved) fourth.start();
+    else assertThrows(IllegalStateException.class, fourth::start);
+    assertEquals(wasRemoved ? List.of() : List.of("a"), fourth.keys(Family.WRITE));
+  }
+
+  @Test
+  void aStartMovesTheRemindersOfAnEarlierRelease() throws IOException {
+    PeerStore second = stores.store(2);
+    stores.loop.elapse(100);
+    second.engine
+        .write(new EngineBatch().put(Family.TTL, new ByteWriter().u64(REGION).u64(100).raw(bytes("old")).toByteArray(),
+            new byte[0]));
+    second.engine.flush();
+    second.crash();
+    second.start();
+    assertEquals(List.of("a", "old", "z"), second.keys(Family.TTL));
+  }
+
+  @Test
+  void aRegionDoesNotSplitWhileThePlaceOfAPeerIsUnknown() {
+    assertEquals("it is not known here where peer 3 lives", RegionSplit.refusal(stores.founded,
+        List.of(new SplitChild(CHILD, bytes("m"), CHILDS_PEERS)), stores.founded.membership(),
+        PeerAddresses.of(Map.of(1L, 1L, 2L, 2L))));
   }
 }

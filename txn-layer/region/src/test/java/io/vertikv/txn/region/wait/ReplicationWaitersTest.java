@@ -109,4 +109,19 @@ class ReplicationWaitersTest {
     replicas.loop.until(there::isDone);
     assertEquals(3, there.result);
   }
+
+  @Test
+  void aWaiterThatIsWithdrawnWhenItsCopiesHaveComeIsAnsweredOnce() {
+    replicas.cutOff(away);
+    leader.run(put("a", "1"));
+    Copies late = Copies.wanted(3);
+    leader.submit(late);
+    replicas.loop.elapse(A_WHILE_MILLIS);
+    replicas.heal();
+    replicas.loop.until(leader.region.runner()::hasWaitingWork);
+    late.place.withdraw();
+    replicas.loop.elapse(A_WHILE_MILLIS);
+    assertEquals(3, late.result);
+    assertEquals(2, late.runs);
+  }
 }

@@ -1,0 +1,79 @@
+package io.vertikv.txn.region.execute;
+
+import static io.vertikv.txn.region.TestOperation.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
+import io.vertikv.txn.mvcc.CommitRecord;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.TestReplica;
+import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.role.OperationTrait;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A leader that has just started, and whose rows are all on disk. */
+class ColdRowsTest {
+  private static final int MIB = 1 << 20;
+
+  private TestReplicas replicas;
+  private TestReplica leader;
+
+  @BeforeEach
+  void elect(@TempDir Path folder) throws IOException {
+    replicas = TestReplicas.single(folder);
+    leader = replicas.leader();
+    leader.crash();
+    leader.engine = new MemoryEngine((family, _) -> family == Family.WRITE);
+    leader.start();
+    replicas.leader();
+  }
+
+  private void store(byte[] key, int valueBytes) {
+    ByteWriter record = new ByteWriter();
+    CommitRecord.head(1, record);
+    leader.engine.write(new EngineBatch().put(Family.WRITE, key, record.raw(new byte[valueBytes]).toByteArray()));
+  }
+
+  private static TestOperation sumOfLengths(List<byte[]> keys) {
+    return new TestOperation(Mode.READ, null, tx -> keys.stream().map(tx::get).filter(Objects::nonNull)
+        .mapToInt(value -> value.length).sum()) {
+      @Override
+      public void keys(Consumer<byte[]> each) { keys.forEach(each); }
+
+      @Override
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
+    };
+  }
+
+  @Test
+  void rowsThatDoNotFitIntoOneLoadAreNotTakenForAbsent() {
+    List<byte[]> keys = IntStream.range(0, 12).mapToObj(number -> bytes("k" + number)).toList();
+    for (byte[] key : keys) store(key, MIB);
+    TestOperation read = sumOfLengths(keys);
+    leader.run(read);
+    assertEquals(12 * MIB, read.result);
+  }
+
+  @Test
+  void aReadOfVeryManyKeysMovesToAWorkerInsteadOfLoadingThem() {
+    List<byte[]> keys = IntStream.rangeClosed(0, 1 << 16).mapToObj(number -> bytes("k" + number)).toList();
+    store(keys.getFirst(), 5);
+    store(keys.getLast(), 7);
+    TestOperation read = sumOfLengths(keys);
+    leader.run(read);
+    assertEquals(12, read.result);
+    assertEquals(2, read.runs);
+  }
+}
