@@ -199,13 +199,18 @@ public final class ReplicaQuarantine implements ReplicaGuard.Breakdown {
   @Override
   public void broke(long region, RuntimeException evidence) {
     RegionHost.Hosted replica = store.host.region(region);
-    if (stopping || replica == null || replica.group().isRetired()) {
+    if (stopping || !isBrokenInService(replica)) {
       LOG.debug("region {} failed while it was being closed", region, evidence);
     } else if (isOfTheStore(evidence) || isAlone(replica.group().peer(), replica.group().membership())) {
       place.fatal.accept(evidence);
     } else {
       isolate(replica, evidence);
     }
+  }
+
+  /** A read on a worker may outlive its replica. The region's next replica here is not to blame for it, and may be on another loop. */
+  private static boolean isBrokenInService(RegionHost.Hosted replica) {
+    return replica != null && replica.loop().inLoop() && replica.guard().isBroken() && !replica.group().isRetired();
   }
 
   private static boolean isOfTheStore(RuntimeException evidence) {

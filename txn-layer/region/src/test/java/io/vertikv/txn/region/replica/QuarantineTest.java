@@ -21,12 +21,14 @@ import io.vertikv.store.raftlog.CorruptLog;
 import io.vertikv.store.raftlog.LogPoisoned;
 import io.vertikv.txn.mvcc.HistoryKeys;
 import io.vertikv.txn.region.FaultyEngine;
+import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.execute.RegionExecutor;
+import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.split.SplitChild;
 import io.vertikv.txn.split.KeyCounting;
 import java.io.IOException;
@@ -444,6 +446,27 @@ class QuarantineTest {
     TestOperation check = new TestOperation(Mode.READ, null, _ -> "OK");
     assertNull(replica.joint().prepare(check, () -> 0, true));
     assertEquals(0, check.runs);
+  }
+
+  @Test
+  void damageThatASlowScriptMeetsInAFormerReplicaDoesNotCostTheNewOne() {
+    write(second, "z", new byte[]{99});
+    TestOperation script = new TestOperation(Mode.READ, null, tx -> tx.get(bytes("z"))) {
+      @Override
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.MAY_RUN_LONG; }
+    };
+    second.replica(RIGHT).executor().reads().read(script, Freshness.STALE);
+    stores.loop.until(() -> !second.scriptJobs.isEmpty());
+    meetDamage();
+    assertOthersServe();
+    replaceOnTheSameStore();
+
+    second.scriptJobs.forEach(Runnable::run);
+    stores.loop.until(script::isDone);
+    assertInstanceOf(RegionFailure.NotLeader.class, script.failure);
+    stores.loop.elapse(100);
+    assertFalse(second.quarantine().holds(RIGHT));
+    assertEquals("right", stores.readHere(RIGHT, 2, "z"));
   }
 
   @Test
