@@ -3,7 +3,6 @@ package io.vertikv.store.engine.rocks;
 import static io.vertikv.store.engine.rocks.LiveTable.LAST_LEVEL;
 import static io.vertikv.store.engine.rocks.LiveTable.size;
 
-import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReclaimOutcome;
@@ -171,20 +170,32 @@ final class RocksReclaimer {
   private boolean dropDead(ColumnFamilyHandle family, ReadOptions then) throws RocksDBException {
     boolean dropped = false;
     TableList tables = new TableList(LiveTables.of(db, family), 0, 0, false);
-    Set<Long> gone = new HashSet<>();
     try (RocksIterator living = db.newIterator(family, then)) {
-      for (LiveTable table : tables.meeting(KeyRange.ALL).reversed()) {
-        if (table.level() == 0 || lives(living, table)) continue;
-        boolean alone = tables.meeting(table.range()).stream()
-            .filter(other -> other.level() > 0 && other.number() != table.number() && !gone.contains(other.number()))
-            .noneMatch(other -> isInside(other, table) || other.level() > table.level());
-        if (!alone) continue;
-        db.deleteFilesInRanges(family, Arrays.asList(table.smallestKey(), table.largestKey()), true);
-        gone.add(table.number());
-        dropped = true;
+      for (int level = LAST_LEVEL; level > 0; level--) {
+        if (!askToDrop(family, tables, level, living)) continue;
+        // RocksDB silently keeps a table that shares a key with its neighbour, and the deletions above that table must stay too.
+        int before = tables.level(level).size();
+        tables = new TableList(LiveTables.of(db, family), 0, 0, false);
+        dropped |= tables.level(level).size() < before;
       }
     }
     return dropped;
+  }
+
+  /** False: the level has no dead table that may go. */
+  private boolean askToDrop(ColumnFamilyHandle family, TableList tables, int level, RocksIterator living)
+      throws RocksDBException {
+    boolean asked = false;
+    for (LiveTable table : tables.level(level)) {
+      if (lives(living, table)) continue;
+      boolean alone = tables.meeting(table.range()).stream()
+          .filter(other -> other.level() > 0 && other.number() != table.number())
+          .noneMatch(other -> isInside(other, table) || other.level() > level);
+      if (!alone) continue;
+      db.deleteFilesInRanges(family, Arrays.asList(table.smallestKey(), table.largestKey()), true);
+      asked = true;
+    }
+    return asked;
   }
 
   /** Also true if the seek meets damage, which must break only the replica that reads it. */

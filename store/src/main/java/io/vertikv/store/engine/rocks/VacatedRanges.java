@@ -153,6 +153,8 @@ final class VacatedRanges {
   private static Collection<LiveTable> droppable(Vacated vacated, TableList tables) {
     Map<Long, LiveTable> going = new HashMap<>();
     for (LiveTable table : tables.meeting(vacated.range)) if (vacated.covers(table)) going.put(table.number(), table);
+    // RocksDB silently keeps a table that shares a key with its neighbour. In a gap, the deletions above that table must then stay too.
+    if (vacated.hasGaps) going.values().removeIf(table -> tables.meeting(table.range(), table.level()).size() > 1);
     for (boolean changed = true; changed;) {
       changed = going.values().removeIf(table -> tables.meeting(table.range()).stream()
           .anyMatch(other -> !going.containsKey(other.number()) && keeps(other, table, vacated)));
