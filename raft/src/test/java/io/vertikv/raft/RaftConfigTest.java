@@ -19,6 +19,7 @@ class RaftConfigTest {
         () -> new RaftConfig(100, 60, 100, 1, 1, 1, 1, 1, 1, 0));
     assertEquals("electionTimeoutMillis must be at least twice heartbeatMillis: 100, 60", tooShort.getMessage());
     assertThrows(IllegalArgumentException.class, () -> new RaftConfig(100, 10, 1000, 1, 1, 1, 1, 1, 1, 0));
+    assertThrows(IllegalArgumentException.class, () -> new RaftConfig(100, 10, -1, 1, 1, 1, 1, 1, 1, 0));
     assertThrows(IllegalArgumentException.class, () -> new RaftConfig(100, 10, 0, 1, 0, 1, 1, 1, 1, 0));
   }
 

@@ -142,4 +142,21 @@ class RaftLogTest {
   private static List<Long> indexes(EntryRead read) {
     return assertInstanceOf(EntryRead.Available.class, read).entries().stream().map(LogEntry::index).toList();
   }
+
+  @Test
+  void aLogIsNotSettledWhileAnEntryOrACutIsNotHandedOut() {
+    log.append(entry(1, 1));
+    assertFalse(log.isSettled());
+    log.onAppended(handOut(1));
+    log.truncate(1);
+    assertFalse(log.isSettled());
+    assertEquals(1, log.truncateFrom());
+    assertTrue(log.term(1) < 0);
+  }
+
+  @Test
+  void noEntryHasTheIndexOrTheTermOfAnEmptyLog() {
+    assertThrows(IllegalArgumentException.class, () -> entry(0, 1));
+    assertThrows(IllegalArgumentException.class, () -> entry(1, 0));
+  }
 }

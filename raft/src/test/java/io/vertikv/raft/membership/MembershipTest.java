@@ -2,6 +2,7 @@ package io.vertikv.raft.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -140,5 +141,17 @@ class MembershipTest {
     int lastByteOfLength = bytes.length - Attachment.SIZE_BYTES_MAX - 1;
     longer[lastByteOfLength]++;
     assertThrows(MalformedMembership.class, () -> MembershipCodec.decode(longer));
+  }
+
+  @Test
+  void attachmentsAreEqualByTheirBytes() {
+    assertEquals(Attachment.of(new byte[]{1}), Attachment.of(new byte[]{1}));
+    assertNotEquals(Attachment.of(new byte[]{1}), Attachment.of(new byte[]{2}));
+  }
+
+  @Test
+  void aLearnerCannotBeOnItsWayToBecomeOne() {
+    assertThrows(IllegalArgumentException.class,
+        () -> new Membership(PeerSet.of(1), PeerSet.of(1), PeerSet.of(2), PeerSet.of(2)));
   }
 }
