@@ -2,6 +2,7 @@ package io.vertikv.store.engine;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -176,4 +177,24 @@ class EngineBatchTest {
   }
 
   private static byte[] utf8(String text) { return text.getBytes(StandardCharsets.UTF_8); }
+
+  @Test
+  void anEmptyRangeIsNotVacated() {
+    assertEquals(List.of(), new EngineBatch().vacate(new KeyRange(utf8("c"), utf8("b"))).vacated());
+  }
+
+  @Test
+  void aRunWithADeletionOrARowOfAnotherFamilyIsRefused() {
+    int from = new EngineBatch().sizeBytes();
+    for (EngineBatch batch : List.of(new EngineBatch().delete(Family.WRITE, utf8("a")),
+        new EngineBatch().put(Family.TTL, utf8("a"), utf8("1")))) {
+      SortedRun run = new SortedRun(Family.WRITE, from, batch.sizeBytes(), 1, A_TO_C, Bytes.utf8("1"));
+      assertThrows(IllegalStateException.class, () -> batch.forEachRow(run, (_, _) -> {}));
+    }
+  }
+
+  @Test
+  void anIdThatWasNeverGivenNamesNoFamily() {
+    for (long id : List.of(-1L, 3L, 7L, 1L << 32)) assertNull(Family.of(id));
+  }
 }

@@ -217,4 +217,15 @@ class TableIngestionTest {
     engine.recover();
     assertEquals("-", state(engine));
   }
+
+  @Test
+  void aStartKeepsAnOlderRowThatIsShorterThanTheStampOfARefusedRun() {
+    MemoryEngine engine = new MemoryEngine();
+    IngestionMarker marker = new IngestionMarker(new KeyRange(bytes("a"), bytes("c")), Bytes.utf8("12"));
+    engine.write(
+        new EngineBatch().put(Family.WRITE, bytes("a"), bytes("1")).put(Family.META, marker.key(), marker.value()));
+    TableIngestion.recover(engine);
+    assertEquals("- a1", state(engine));
+    assertEquals(List.of(), IngestionMarker.all(engine));
+  }
 }

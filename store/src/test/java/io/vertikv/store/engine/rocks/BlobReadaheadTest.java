@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Family;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,21 @@ class BlobReadaheadTest {
       } finally {
         database.close();
       }
+    }
+  }
+
+  @Test
+  void overwrittenValuesDivideAReadAndSmallValuesAreLeftOut() throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(folder, CONFIG, false)) {
+      for (int row = 0; row < 300; row++) bare.put(Family.WRITE, row, BYTES);
+      bare.parts.flush();
+      for (int row = 100; row < 200; row++) bare.put(Family.WRITE, row, 10);
+      bare.parts.compact(Family.WRITE, KeyRange.ALL);
+      bare.put(Family.WRITE, 5, 10);
+      bare.parts.flush();
+      List<BlobReadahead.Run> runs = bare.parts.readahead.window(RandomRows.range(0, 300)).runs();
+      assertEquals(2, runs.size());
+      for (BlobReadahead.Run run : runs) assertEquals(104 * BYTES, run.end() - run.start(), 2 * BYTES);
     }
   }
 }

@@ -29,6 +29,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.RocksDBException;
 
 /** Bytes change in the middle of a blob file that three regions share. */
 @Timeout(120)
@@ -203,6 +205,49 @@ class BlobRepairTest {
       assertTrue(left.stream().anyMatch(table -> table.name().equals(damaged.name())));
       assertEquals(3, left.size(), "the damaged table, the living one and the deletion");
       check(engine, range(1, ROWS), 0, BYTES);
+    }
+  }
+
+  /** The compaction would keep the reference to the damaged value for that snapshot. */
+  @Test
+  void theCollectionStaysSuspendedWhileASnapshotCanReadTheDamagedValue() throws IOException {
+    damage(Files.size(blobs) / 2);
+    try (RocksEngine engine = RocksEngine.open(folder, CONFIG)) {
+      assertTrue(engine.damagedKeysIn(engine.blobFiles().getFirst()).isPresent());
+      try (EngineSnapshot _ = engine.snapshot()) {
+        put(engine, range(ROWS / 2 - 2, ROWS / 2 + 2), 0, BYTES);
+        for (int look = 0; look < 3; look++) engine.compactDeleted();
+        assertTrue(Files.exists(folder.resolve(BlobRepair.SUSPECT_FILE)));
+      }
+      engine.compactDeleted();
+      assertFalse(Files.exists(folder.resolve(BlobRepair.SUSPECT_FILE)));
+      check(engine, range(0, ROWS), 0, BYTES);
+    }
+  }
+
+  /** The version, the last field of the header, and the footer. */
+  @Test
+  void damageToTheFrameOfAFileConcernsAllKeys() throws IOException {
+    try (RocksEngine engine = RocksEngine.open(folder, CONFIG)) {
+      for (long at : List.of(4L, 25L, Files.size(blobs) - 10)) {
+        damage(at);
+        assertEquals(Optional.of(KeyRange.ALL), engine.damagedKeysIn(engine.blobFiles().getFirst()), "byte " + at);
+        damage(at);
+      }
+    }
+  }
+
+  @Test
+  void damageThatIsSuspectedDuringTheLastRepairIsLookedFor() throws IOException, RocksDBException {
+    damage(Files.size(blobs) / 2);
+    try (BareDatabase bare = new BareDatabase(folder, CONFIG, false)) {
+      for (int row = ROWS / 2 - 2; row < ROWS / 2 + 2; row++) bare.put(Family.WRITE, row, 1);
+      BlobRepair repair = bare.parts.blobRepair;
+      repair.suspect();
+      repair.look(_ -> repair.suspect());
+      assertFalse(repair.mayCollect());
+      repair.look(_ -> {});
+      assertTrue(repair.mayCollect());
     }
   }
 }

@@ -7,13 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReclaimOutcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyHandle;
@@ -116,5 +120,126 @@ class DroppedTablesTest {
     flushTo(LAST_LEVEL - 1, ONE_TABLE);
     vacate(range(0, 100), range(300, ROWS));
     assertEquals(List.of(), rows());
+  }
+
+  @Test
+  void deletionsStayAboveATableInWhichAnotherRowLives() throws RocksDBException {
+    put(0, 20);
+    flushTo(LAST_LEVEL, ONE_TABLE);
+    delete(0, 19);
+    flushTo(LAST_LEVEL - 1, ONE_TABLE);
+    assertFalse(dropDead());
+    assertEquals(List.of(19), rows());
+  }
+
+  @Test
+  void deletionsGoWithTheDeadTablesBelowThem() throws RocksDBException {
+    put(10, 90);
+    flushTo(LAST_LEVEL, SMALL_TABLE_BYTES);
+    delete(0, 100);
+    flushTo(LAST_LEVEL - 1, ONE_TABLE);
+    delete(50, 51);
+    assertTrue(dropDead());
+    assertEquals(List.of(0), tables().all().stream().map(LiveTable::level).toList());
+    assertEquals(List.of(), rows());
+  }
+
+  /** RocksDB drops by keys, so the small table would go with the large one, whatever lies below it. */
+  @Test
+  void aDeadTableStaysAroundASmallerOne() throws RocksDBException {
+    put(0, 20);
+    flushTo(LAST_LEVEL, ONE_TABLE);
+    delete(5, 10);
+    flushTo(LAST_LEVEL - 1, ONE_TABLE);
+    delete(0, 20);
+    assertFalse(dropDead());
+    assertEquals(List.of(), rows());
+  }
+
+  @Test
+  void aVacatedTableStaysAroundANewerOne() throws RocksDBException {
+    put(0, 20);
+    flushTo(LAST_LEVEL, ONE_TABLE);
+    long newestTable = tables().all().getFirst().number();
+    db.deleteRange(family, bare.options.write(), key(0), key(20));
+    bare.parts.vacated.add(range(0, 20), newestTable);
+    flushTo(LAST_LEVEL - 1, ONE_TABLE);
+    put(7, 9);
+    flushTo(LAST_LEVEL - 2, ONE_TABLE);
+    bare.parts.vacated.dropTables(bare.parts::flush);
+    assertEquals(List.of(7, 8), rows());
+    assertEquals(range(0, 20), bare.parts.vacated.nextDropped(), "a compaction must free it");
+  }
+
+  @Test
+  void deletionsInAGapStayAboveATableThatReachesBeyondTheVacatedRanges() throws RocksDBException {
+    put(0, 31);
+    flushTo(LAST_LEVEL, ONE_TABLE);
+    delete(10, 20);
+    flushTo(LAST_LEVEL - 1, ONE_TABLE);
+    vacate(range(0, 10), range(20, 30));
+    assertEquals(List.of(30), rows());
+  }
+
+  @Test
+  void withoutAGapAVacatedTableGoesWhateverLiesBelowIt() throws RocksDBException {
+    put(0, 31);
+    flushTo(LAST_LEVEL, ONE_TABLE);
+    put(10, 20);
+    flushTo(LAST_LEVEL - 1, ONE_TABLE);
+    vacate(range(0, 30));
+    assertEquals(List.of(), tables().level(LAST_LEVEL - 1));
+    assertEquals(List.of(30), rows());
+  }
+
+  /** The search gives up among the deletions before it meets the row. */
+  @Test
+  void aGapWithTooManyDeletionsDoesNotCountAsEmpty() throws RocksDBException {
+    put(0, 30);
+    flushTo(LAST_LEVEL, ONE_TABLE);
+    for (int i = 0; i < 2 * RocksReads.SKIPPED_MAX; i++)
+      db.delete(family, bare.options.write(), new ByteWriter().raw(key(10)).u32(i).toByteArray());
+    delete(10, 11);
+    vacate(range(0, 10), range(12, 30));
+    assertEquals(List.of(11), rows());
+  }
+
+  @Test
+  void rangesThatASnapshotKeepsForLongAreLeftToCompactions() throws RocksDBException {
+    put(0, 5);
+    put(10, 15);
+    put(20, 25);
+    flushTo(LAST_LEVEL, ONE_TABLE);
+    Snapshot reader = db.getSnapshot();
+    vacate(range(10, 15), range(20, 25), range(0, 5));
+    vacate(KeyRange.prefix(new byte[]{'a'}));
+    for (int look = 0; look < 200; look++) bare.parts.vacated.dropTables(bare.parts::flush);
+    db.releaseSnapshot(reader);
+    assertFalse(bare.parts.vacated.hasWaiting());
+    assertEquals(new KeyRange(new byte[]{'a'}, key(25)), bare.parts.vacated.nextDropped());
+    assertEquals(1, tables().level(LAST_LEVEL).size());
+  }
+
+  /** Together with all that it meets, the table of deletions would not fit on the disk. */
+  @Test
+  @Tag("slow")
+  void deletionsThatMeetTooMuchAreCutBeforeTheyGoDown() throws RocksDBException {
+    int count = 30_000;
+    put(0, count);
+    flushTo(LAST_LEVEL, 4 << 20);
+    delete(1, count);
+    put(count - 1, count);
+    for (int row = 1; row < count; row += 500) put(row, row + 1);
+    flushTo(LAST_LEVEL - 1, ONE_TABLE);
+    RocksTuning tuning = new RocksTuning(db, family, bare.options.config(), bare.options.blobs(), _ -> {}, () -> true);
+    RocksReclaimer reclaimer = new RocksReclaimer(db, bare.parts.families, List.copyOf(bare.parts.catalogs.values()),
+        tuning,
+        () -> 100 << 20, Map.of());
+    reclaimer.pick(true);
+    ReclaimOutcome outcome = ReclaimOutcome.SOME;
+    for (int step = 0; step < 100 && outcome == ReclaimOutcome.SOME; step++) outcome = reclaimer.step();
+    assertEquals(ReclaimOutcome.NOTHING, outcome);
+    assertTrue(tables().sums().tableBytes() < 1 << 20);
+    assertEquals(List.of(0, 1), rows());
   }
 }

@@ -14,6 +14,7 @@ import io.vertikv.store.engine.HealthListener;
 import io.vertikv.store.engine.ReadTier;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
@@ -102,4 +103,15 @@ class LargeBatchTest {
   }
 
   private static byte[] value(int row) { return Arrays.copyOf(new byte[]{(byte) row}, 1 << 20); }
+
+  @Test
+  void aBufferWithoutRoomForThePaddingOrWithFarTooMuchIsCopied() {
+    for (int unused : List.of(5, 3_200_000)) {
+      EngineBatch batch = new EngineBatch();
+      batch.expect(3_500_000);
+      int overhead = 7;
+      batch.put(Family.META, new byte[1], new byte[batch.buffer().length - batch.sizeBytes() - overhead - unused]);
+      assertEquals(batch.sizeBytes(), batch.serialized().length);
+    }
+  }
 }

@@ -3,6 +3,7 @@ package io.vertikv.store.engine.rocks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.engine.Family;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -54,6 +55,16 @@ class LiveTablesTest {
       assertTrue(table.smallestKey().length + table.largestKey().length <= LiveTables.BOUNDS_BYTES_MAX);
       assertTrue(Arrays.compareUnsigned(table.smallestKey(), key) < 0);
       assertTrue(Arrays.compareUnsigned(table.largestKey(), key) > 0);
+    }
+  }
+
+  @Test
+  void neitherApiListsTheTablesOfAnotherFamily() throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(folder, RocksConfig.defaults(64 << 20), false)) {
+      bare.put(Family.HISTORY, 1, 1);
+      bare.parts.flush();
+      assertEquals(List.of(), LiveTables.withWholeKeys(bare.parts.db, bare.parts.handle(Family.WRITE)));
+      assertEquals(List.of(), LiveTables.of(bare.parts.db, bare.parts.handle(Family.WRITE)));
     }
   }
 }

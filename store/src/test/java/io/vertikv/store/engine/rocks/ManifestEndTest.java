@@ -4,11 +4,13 @@ import static io.vertikv.store.engine.rocks.RandomRows.key;
 import static io.vertikv.store.engine.rocks.RandomRows.value;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
@@ -134,5 +136,66 @@ class ManifestEndTest {
     assertEquals(EngineFailure.Kind.CORRUPTION,
         assertThrows(EngineFailure.class, () -> ManifestEnd.dropIfTorn(folder)).kind());
     assertArrayEquals(damaged, Files.readAllBytes(manifest));
+  }
+
+  /** An edit with a log number and the next file number, of about the size of a sector. */
+  private static byte[] edit(long nextFile) {
+    return new ByteWriter().varint(2).varint(5).varint(9).varint(0).varint(3).varint(nextFile).raw(value(0, 0, SECTOR))
+        .toByteArray();
+  }
+
+  /** The manifest with a hole behind its synced bytes, and these edits behind the hole. */
+  private byte[] withHoleBefore(byte[]... edits) {
+    ByteWriter out = new ByteWriter().raw(Arrays.copyOf(bytes, sizes.getLast())).raw(new byte[2 * SECTOR]);
+    for (byte[] edit : edits) out.raw(RocksManifest.framed(edit, 0));
+    return out.toByteArray();
+  }
+
+  /** The numbers differ only in their second bytes. */
+  @Test
+  void largeFileNumbersTellTwoWritesApartToo() throws IOException {
+    assertRefused(withHoleBefore(edit(0x81), edit(0x101)));
+    Files.write(manifest, withHoleBefore(edit(0x81), edit(0x81), new byte[]{3}, new byte[]{3, -1}));
+    ManifestEnd.dropIfTorn(folder);
+    assertEquals((long) sizes.getLast(), Files.size(manifest));
+  }
+
+  @Test
+  void aHoleBeforeMoreBytesThanOneWriteHasIsRefused() throws IOException {
+    assertRefused(Arrays.copyOf(withHoleBefore(), sizes.getLast() + (65 << 10)));
+  }
+
+  @Test
+  void anEditThatTheEndOfTheFileCutsOffIsLeftToRocksDb() throws IOException {
+    Files.write(manifest, Arrays.copyOf(bytes, sizes.getLast() + 100));
+    try (RocksEngine engine = open()) {
+      assertNotNull(engine.get(Family.META, longKey(FLUSHES - 2), ReadTier.DISK));
+      assertNull(engine.get(Family.META, longKey(FLUSHES - 1), ReadTier.DISK));
+    }
+    assertFalse(Files.exists(folder.resolve("TORN")));
+  }
+
+  @Test
+  void aMarkThatIsDamagedOrOfAnotherManifestCutsNothingOff() throws IOException {
+    byte[] torn = without(sizes.getLast() / SECTOR + 1, 0);
+    Files.write(manifest, torn);
+    for (String mark : List.of("", manifest.getFileName() + " 1", "MANIFEST-999999 1\n")) {
+      Files.writeString(folder.resolve("SYNCED"), mark);
+      ManifestEnd.dropIfTorn(folder);
+      assertArrayEquals(torn, Files.readAllBytes(manifest));
+    }
+  }
+
+  @Test
+  void aDatabaseWhoseManifestIsNotFoundIsRefusedAndKeepsItsTables() throws IOException {
+    String current = Files.readString(folder.resolve("CURRENT"));
+    for (String damaged : List.of("\0\0\0", "MANIFEST-999999\n")) {
+      Files.writeString(folder.resolve("CURRENT"), damaged);
+      assertThrows(EngineFailure.class, () -> open().close());
+    }
+    Files.writeString(folder.resolve("CURRENT"), current);
+    try (RocksEngine engine = open()) {
+      assertNotNull(engine.get(Family.WRITE, longKey(FLUSHES - 1), ReadTier.DISK));
+    }
   }
 }

@@ -133,4 +133,14 @@ class ManifestMarkTest {
     Files.write(manifest, damaged);
     assertEquals(EngineFailure.Kind.CORRUPTION, assertThrows(EngineFailure.class, () -> open().close()).kind());
   }
+
+  @Test
+  void aMarkPassesDamageSoThatTheNextStartRefusesIt() throws IOException {
+    open().close();
+    byte[] edit = RocksManifest.framed(value(2, 0, 2_000), Files.size(manifest()));
+    Arrays.fill(edit, SECTOR, 3 * SECTOR, (byte) 0);
+    Files.write(manifest(), edit, StandardOpenOption.APPEND);
+    new ManifestMark(folder).advance();
+    assertRefused(manifest(), Files.readAllBytes(manifest()));
+  }
 }

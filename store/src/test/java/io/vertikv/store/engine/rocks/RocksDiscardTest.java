@@ -9,6 +9,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.EngineTable;
 import io.vertikv.store.engine.Family;
@@ -24,6 +25,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -171,6 +173,89 @@ class RocksDiscardTest {
       assertEquals(ReclaimOutcome.NOTHING, engine.giveBack());
       assertTrue(engine.discard(damaged));
       assertEquals(ReclaimOutcome.SOME, engine.giveBack());
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void deletionsAreNotCompactedIntoADamagedTableAndNoRunIsIngestedAboveIt() throws IOException {
+    try (RocksEngine engine = open()) {
+      EngineTable damaged = damageBeforeACompaction(engine, 1).getFirst();
+      EngineBatch deletions = new EngineBatch().vacate(DAMAGED);
+      for (int row = 0; row < 20_000; row++)
+        deletions.delete(Family.WRITE, new ByteWriter().u8('b').u32(row).toByteArray());
+      engine.write(deletions);
+      for (int look = 0; look < 2 * RocksTombstones.CALM_LOOKS; look++) engine.compactDeleted();
+      assertEquals(0, engine.stats().backgroundErrors());
+      assertTrue(engine.damageIn(damaged).isPresent());
+      assertFalse(engine.hasRoomForTable(Family.WRITE));
+    }
+  }
+
+  @Test
+  void aTableThatWasCompactedMeanwhileIsDiscardedWithoutALoss() {
+    try (RocksEngine engine = open()) {
+      writeTable(engine, 'b');
+      EngineTable gone = engine.tables(Family.WRITE).getFirst();
+      writeTable(engine, 'b');
+      engine.compact(Family.WRITE, KeyRange.ALL);
+      assertTrue(engine.discard(gone));
+      assertEquals(ROWS, rows(engine));
+    }
+  }
+
+  @Test
+  void aDamagedTableOfTheLastRegionIsDroppedAndItsNeighbourStays() throws IOException {
+    try (RocksEngine engine = open()) {
+      for (char prefix : List.of('a', 'b')) {
+        writeTable(engine, prefix);
+        engine.compact(Family.WRITE, KeyRange.prefix(new byte[]{(byte) prefix}));
+      }
+      FamilyRange last = new FamilyRange(Family.WRITE, new KeyRange(DAMAGED.start(), new byte[0]));
+      EngineTable table = engine.tables(Family.WRITE).stream().filter(each -> each.overlaps(List.of(last))).findAny()
+          .orElseThrow();
+      flipByte(table);
+      assertTrue(engine.damageIn(table).isPresent());
+      engine.dropTables(last);
+      assertEquals(Optional.empty(), engine.damageIn(table));
+      assertEquals(ROWS, rows(engine));
+    }
+  }
+
+  @Test
+  void aTableThatCannotBeOpenedIsAFailureOfTheDiskAndNoDamage() throws IOException {
+    try (RocksEngine engine = open()) {
+      writeTable(engine, 'b');
+      EngineTable table = engine.tables(Family.WRITE).getFirst();
+      Files.delete(folder.resolve(table.name()));
+      assertEquals(EngineFailure.Kind.IO, assertThrows(EngineFailure.class, () -> engine.damageIn(table)).kind());
+      assertEquals(Optional.empty(), RocksTables.damageAt(folder.resolve(table.name()), List.of(DAMAGED.start())));
+    }
+  }
+
+  /** The table is in the last level, and nobody has found its damage before the compaction reads it. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("slow")
+  void aCompactionOfDeletionsThatMeetsDamageFailsTheEngine(boolean diskIsFull) throws IOException {
+    try (RocksEngine engine = open()) {
+      writeTable(engine, 'b');
+      engine.compact(Family.WRITE, KeyRange.ALL);
+      flipByte(engine.tables(Family.WRITE).getFirst());
+    }
+    try (RocksEngine engine = RocksEngine.open(folder, RocksConfig.defaults(64 << 20))) {
+      EngineBatch deletions = new EngineBatch();
+      for (int row = 0; row < 10_000; row++)
+        deletions.delete(Family.WRITE, new ByteWriter().u8('b').u32(row).toByteArray());
+      engine.write(deletions);
+      engine.flush();
+      EngineFailure failure = assertThrows(EngineFailure.class, () -> {
+        for (int look = 0; look < 2 * RocksTombstones.CALM_LOOKS; look++) {
+          if (diskIsFull) engine.giveBack();
+          else engine.compactDeleted();
+        }
+      });
+      assertEquals(EngineFailure.Kind.CORRUPTION, failure.kind());
     }
   }
 }

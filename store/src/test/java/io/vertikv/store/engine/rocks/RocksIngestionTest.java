@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +40,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactionOptions;
 import org.rocksdb.RocksDBException;
 
 @Timeout(120)
@@ -319,5 +322,35 @@ class RocksIngestionTest {
   private void crash() {
     engine.close();
     engine = RocksEngine.open(folder.resolve("engine"), CONFIG);
+  }
+
+  @Test
+  void aLevelThatStaysFullAdmitsOneTableAfterEachOfItsCompactions() throws IOException, RocksDBException {
+    Exported region = export(0, 0, 2 * MIB);
+    try (BareDatabase bare = new BareDatabase(folder.resolve("bare"), CONFIG, false)) {
+      RocksDatabase database = bare.parts;
+      ColumnFamilyHandle family = database.handle(Family.WRITE);
+      for (int table = 0; table <= RocksIngestion.LEVEL_0_FILES_MAX; table++) {
+        bare.put(Family.WRITE, 0, 1);
+        database.flush();
+      }
+      assertEquals(0, database.ingestion.ingest(family, region.folder, region.tables, true));
+      LiveTable oldest = level0(database).stream().min(Comparator.comparingLong(LiveTable::number)).orElseThrow();
+      try (CompactionOptions options = new CompactionOptions()) {
+        database.db.compactFiles(options, family, List.of(oldest.fileName()), LiveTable.LAST_LEVEL, 0, null);
+      }
+      assertEquals(1, database.ingestion.ingest(family, region.folder, region.tables, true));
+      assertEquals(0, database.ingestion.ingest(family, region.folder, region.tables, true));
+    }
+  }
+
+  @Test
+  void theValuesInAnIngestedTableAreNotTakenForBlobs() throws IOException {
+    put(engine, range(0, 100), 0, BYTES);
+    engine.flush();
+    ingest(export(1, 0, MIB));
+    engine.compactDeleted();
+    assertEquals(100 * BYTES, engine.approximateBytes(Family.WRITE, place(0).range()), 30 * BYTES);
+    assertEquals(ROWS * BYTES, engine.approximateBytes(Family.WRITE, place(1).range()), 100 * BYTES);
   }
 }

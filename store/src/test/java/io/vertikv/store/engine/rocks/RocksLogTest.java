@@ -201,4 +201,20 @@ class RocksLogTest {
       assertEquals(2, rows(engine));
     }
   }
+
+  /** The hole hides the end of the first record, and the second one begins with a block. */
+  @Test
+  void aRecordThatBeginsInTheBlockAfterAHoleIsRefused() throws IOException {
+    log = folder.resolve("000004.log");
+    Files.write(log, without(RocksManifest.framed(value(0, 0, BLOCK - 7), 0), 0, 0));
+    Files.write(log, RocksManifest.framed(value(1, 0, 10), 0), StandardOpenOption.APPEND);
+    assertRefused(() -> RocksLog.recoveryMode(folder));
+  }
+
+  @Test
+  void aFirstFragmentThatEndsBeforeItsBlockIsRefused() throws IOException {
+    byte[] fragments = RocksManifest.framed(value(0, 0, 4_000), BLOCK - 2_000);
+    Files.write(folder.resolve("000004.log"), without(fragments, 1, 0));
+    assertRefused(() -> RocksLog.recoveryMode(folder));
+  }
 }

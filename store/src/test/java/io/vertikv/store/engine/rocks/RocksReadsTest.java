@@ -12,15 +12,24 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.Span;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.engine.TableExport;
+import io.vertikv.store.engine.TableFile;
+import io.vertikv.store.snapshot.device.DiskSnapshots;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,5 +136,53 @@ class RocksReadsTest {
         assertThrows(NotInMemory.class, () -> engine.get(Family.WRITE, key(9), ReadTier.MEMORY)));
     assertArrayEquals(engine.get(Family.WRITE, key(9), ReadTier.DISK),
         engine.get(Family.WRITE, key(9), ReadTier.MEMORY));
+  }
+
+  /** Later rounds get pooled iterators, which have had other bounds. */
+  @Test
+  void aCursorThatHasSoughtBackwardsGoesForwardWithinItsOwnRange() {
+    put(engine, range(0, 100), 1, 20);
+    try (EngineCursor all = cursor(ReadTier.DISK)) {
+      for (int row = 0; row < ROWS; row++) assertTrue(all.next());
+    }
+    for (int from = 80; from >= 0; from -= 20) {
+      try (EngineCursor rows = engine.cursor(Family.WRITE, RandomRows.range(from, from + 10), ReadTier.MEMORY)) {
+        assertTrue(rows.seekBack(key(from + 7)));
+        for (int row = from + 8; row < from + 10; row++) {
+          assertTrue(rows.next());
+          assertArrayEquals(key(row), rows.key());
+        }
+        assertFalse(rows.next());
+        assertFalse(rows.previous(), "it stands nowhere");
+      }
+    }
+  }
+
+  @Test
+  void aRangeWithALongEndKeepsThatEnd() {
+    byte[] end = Arrays.copyOf(key(1), 600);
+    engine.write(new EngineBatch().put(Family.HISTORY, Arrays.copyOf(end, 599), end).put(Family.HISTORY, end, end));
+    try (EngineCursor rows = engine.cursor(Family.HISTORY, new KeyRange(key(0), end), ReadTier.MEMORY)) {
+      assertTrue(rows.next());
+      assertEquals(599, rows.key().length);
+      assertFalse(rows.isValueUnread(), "only the clients' family has blobs");
+      assertFalse(rows.next());
+    }
+  }
+
+  @Test
+  void anExportOfSeveralRangesInSlicesHasEachRowOnceAndMayBeClosedTwice(@TempDir Path exports) throws IOException {
+    List<FamilyRange> ranges = Stream
+        .of(RandomRows.range(0, 10), RandomRows.range(ROWS, ROWS + 1), RandomRows.range(50, 70))
+        .map(range -> new FamilyRange(Family.WRITE, range)).toList();
+    try (EngineSnapshot state = engine.snapshot()) {
+      TableExport export = state.export(ranges, DiskSnapshots.open(exports).create("out"), MIB);
+      for (int slice = 0; slice < 30; slice++) assertTrue(export.advance(1));
+      assertFalse(export.advance(1));
+      assertFalse(export.advance(1));
+      assertEquals(List.of(10L, 20L), export.tables().stream().map(TableFile::entries).toList());
+      export.close();
+      export.close();
+    }
   }
 }

@@ -187,4 +187,24 @@ class RocksReclaimerTest {
       }
     }
   }
+
+  @Test
+  void blobFilesAreCollectedOnlyOnceTheirTableCanBeRewritten() {
+    AtomicLong freeBytes = new AtomicLong(1L << 40);
+    RocksConfig config = BlobConfigs.of(RocksConfig.defaults(64 << 20));
+    try (RocksEngine engine = RocksEngine.open(folder, config, HealthListener.DEAF, freeBytes::get)) {
+      for (int i = 0; i < 1_000; i++) put(engine, i);
+      engine.flush();
+      deleteRange(engine, 100, 1_000);
+      engine.compact(Family.WRITE, KeyRange.ALL);
+      engine.awaitCompactions();
+      long before = bytes(engine);
+      freeBytes.set(0);
+      assertEquals(ReclaimOutcome.NO_ROOM, engine.giveBack());
+      freeBytes.set(100 << 20);
+      giveBackAll(engine);
+      assertTrue(bytes(engine) < before / 2, before + " bytes became " + bytes(engine));
+      expectModel(engine);
+    }
+  }
 }

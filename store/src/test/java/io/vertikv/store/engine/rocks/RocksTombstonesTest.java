@@ -1,6 +1,8 @@
 package io.vertikv.store.engine.rocks;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,9 +16,12 @@ import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDBException;
 
 class RocksTombstonesTest {
   private static final int DELETED = 30_000;
@@ -121,6 +126,24 @@ class RocksTombstonesTest {
     try (EngineCursor cursor = engine.cursor(Family.WRITE, KeyRange.ALL, ReadTier.DISK_BOUNDED)) {
       assertTrue(cursor.seekBack(key(DELETED - 1)));
       return cursor.key();
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void noCompactionIsChosenForWhichTheDiskHasNoRoom() throws RocksDBException {
+    try (RocksEngine engine = afterAGreatDeletion()) {
+      engine.flush();
+    }
+    try (BareDatabase bare = new BareDatabase(folder, RocksConfig.defaults(256 << 20), false)) {
+      for (long freeBytes : List.of(1_000L, 1L << 30)) {
+        RocksTombstones found = new RocksTombstones(bare.parts.db, bare.parts.handle(Family.WRITE),
+            bare.parts.catalogs.get(Family.WRITE));
+        assertFalse(found.isCalm());
+        found.met(new RocksTombstones.Obstacle(KeyRange.ALL, true));
+        assertEquals(freeBytes > 1_000, found.inTheWay(freeBytes).isPresent());
+        assertEquals(freeBytes > 1_000, found.range(freeBytes).isPresent());
+      }
     }
   }
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.KeyRange;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,5 +72,15 @@ class SampleFilesTest {
     files.keepOnly(Set.of(7L));
     assertTrue(Files.exists(file(7)));
     assertFalse(Files.exists(file(8)));
+  }
+
+  @Test
+  void aFileOfALaterVersionHoldsNoSample() throws IOException {
+    new SampleFiles(folder).write(TABLE, sample());
+    byte[] whole = Files.readAllBytes(file(7));
+    byte[] later = Arrays.copyOf(whole, whole.length - Integer.BYTES);
+    later[0]++;
+    Files.write(file(7), new ByteWriter().raw(later).u32(Crc.of(later)).toByteArray());
+    assertNull(new SampleFiles(folder).read(TABLE));
   }
 }
