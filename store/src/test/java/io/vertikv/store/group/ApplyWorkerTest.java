@@ -3,6 +3,7 @@ package io.vertikv.store.group;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
+import io.vertikv.raft.log.Payload;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.Engine;
 import io.vertikv.store.engine.EngineBatch;
@@ -34,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -129,6 +132,17 @@ class ApplyWorkerTest {
     new ApplyMarks(file, "1.0").newLane().mark(7, 2, 2);
     assertEquals(List.of(), runUntilEntry(5, new ApplyMarks(file, "1.0")));
     assertEquals(List.of(), new ApplyMarks(file, "1.0").fatal());
+  }
+
+  @Test
+  void anEndInAnotherGroupOrAnotherEntryIsNoSecondEnd() {
+    for (ApplyMarks.Mark second : List.of(new ApplyMarks.Mark(8, 5, 5), new ApplyMarks.Mark(7, 4, 4),
+        new ApplyMarks.Mark(7, 6, 6))) {
+      MemorySegment file = MemorySegment.ofArray(new long[ApplyMarks.BYTES / Long.BYTES]);
+      new ApplyMarks(file, "1.0").newLane().mark(7, 5, 5);
+      new ApplyMarks(file, "1.0").newLane().mark(second.group(), second.first(), second.last());
+      assertEquals(List.of(), new ApplyMarks(file, "1.0").fatal());
+    }
   }
 
   /** Applies the entries 1 to 9 of group 7, and returns what its start has found. @param fatalIndex 0: none */
@@ -397,5 +411,62 @@ class ApplyWorkerTest {
     assertThrows(EngineFailure.class, () -> lanes.step("apply"));
     loop.run();
     assertEquals(List.of(), applied);
+  }
+
+  @Test
+  void whateverEndsTheLaneIsReported() {
+    List<RuntimeException> reported = new ArrayList<>();
+    RuntimeException defect = new IllegalArgumentException("of a target");
+    Error error = new OutOfMemoryError("expected by this test");
+    new ApplyWorker((name, work, failed) -> {
+      List.of(defect, error).forEach(failed);
+      return lanes.start(name, work, failed);
+    }, memory, WriteBehind.NONE, reported::add).start("apply");
+    assertSame(defect, reported.getFirst());
+    assertSame(error, reported.getLast().getCause());
+  }
+
+  @Test
+  void moreTasksThanAreTakenAtOnceAreAppliedInOrderAndByTheirOwnTargets() {
+    worker.start("apply");
+    List<Long> told = new ArrayList<>();
+    List<ApplyTarget> targets = LongStream.of(1, -1).<ApplyTarget>mapToObj(sign -> new ApplyTarget() {
+      @Override
+      public void apply(List<LogEntry> entries, EngineBatch batch) {}
+
+      @Override
+      public void applied(List<LogEntry> entries) { entries.forEach(entry -> told.add(sign * entry.index())); }
+    }).toList();
+    int count = 40_000;
+    for (int index = 1; index <= count; index++)
+      worker.submit(1, targets.get(index < count ? 0 : 1), loop,
+          List.of(new LogEntry(index, 1, EntryKind.NO_OP, Payload.NONE)));
+    lanes.run("apply");
+    loop.run();
+    assertEquals(LongStream.rangeClosed(1, count).map(index -> index < count ? index : -index).boxed().toList(), told);
+  }
+
+  @Test
+  void aFullDiskIsTriedAgainAtItsOwnPaceWhateverRateTheEngineHasAskedFor() {
+    worker.start("apply");
+    bytesPerSecond = 1_000_000_000;
+    submit(1);
+    lanes.step("apply");
+    full = true;
+    submit(2);
+    assertEquals(200_000_000, lanes.step("apply"));
+  }
+
+  @Test
+  void theLaneOfPreparationsSleepsNeitherOnAJobNorOnAStop() {
+    AtomicBoolean closing = new AtomicBoolean();
+    PreparationLane lane = new PreparationLane(ApplyMarks.inHeap().newLane(), closing::get, _ -> {});
+    lane.start(lanes, "long", ApplyWorkerTest::fail);
+    lane.submit(new PreparationLane.Job(1, 1, _ -> {}));
+    assertTrue(lane.hasWork());
+    lanes.run("long");
+    assertFalse(lane.hasWork());
+    closing.set(true);
+    assertTrue(lane.hasWork());
   }
 }

@@ -125,4 +125,21 @@ class GroupClockTest {
     @Override
     public boolean inLoop() { return true; }
   }
+
+  @Test
+  void aStopWithinATickEndsTheTurnAndTheTimer() {
+    Sleeper later = new Sleeper();
+    later.wantedTicks = 1;
+    clock.wake(new GroupClock.Ticked() {
+      @Override
+      public void tick() { clock.stop(); }
+
+      @Override
+      public boolean wantsTicks() { return true; }
+    });
+    clock.wake(later);
+    loop.turn();
+    assertEquals(List.of(0, 0), List.of(later.ticks, clock.awake()));
+    assertNull(loop.timer);
+  }
 }

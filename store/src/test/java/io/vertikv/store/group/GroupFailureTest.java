@@ -4,11 +4,21 @@ import static io.vertikv.store.group.GroupCluster.GROUP;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.raft.log.EntryRead;
 import io.vertikv.raft.message.Heartbeat;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.group.GroupCluster.Store;
+import io.vertikv.store.group.entry.EntryCodec;
+import io.vertikv.store.group.member.LostPeers;
 import io.vertikv.store.raftlog.CorruptLog;
+import io.vertikv.store.raftlog.GroupLog;
+import io.vertikv.store.raftlog.StoredEntry;
 import io.vertikv.store.rpc.GroupMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -76,5 +86,31 @@ class GroupFailureTest {
     leader.group.peerBroken(3);
     assertEquals(Set.of(1L, 2L), leader.group.storesWith(index));
     assertFalse(leader.group.allHave(index) || leader.group.hasCopies(index, 3));
+  }
+
+  @Test
+  void onlyAFullDiskRepeatsAWorkersJob() {
+    EngineFailure broken = new EngineFailure(EngineFailure.Kind.IO, "the disk has failed", null);
+    assertSame(broken, assertThrows(EngineFailure.class, () -> FullDiskRetry.run(Runnable::run, cluster.loop, () -> {
+      throw broken;
+    })));
+  }
+
+  @Test
+  void anEntryOfAnUnknownKindIsNotTakenForACommand() {
+    assertThrows(MalformedBytes.class, () -> EntryCodec.entry(new StoredEntry(1, 1, (byte) 3, Bytes.EMPTY)));
+  }
+
+  @Test
+  void aLoadForAPeerFindsNothingWhereTheLogWasCutMeanwhile() {
+    cluster.write(3);
+    GroupLog log = leader.log.group(GROUP);
+    HostedLog hosted = new HostedLog(log, LostPeers.NONE, new HeldEntries(), null);
+    assertEquals(List.of(), hosted.read(1, log.lastIndex() + 2));
+    leader.group.compact(2, Long.MAX_VALUE, true);
+    cluster.runSeconds(1);
+    assertEquals(List.of(), hosted.read(2, 4));
+    assertEquals(new EntryRead.Compacted(), hosted.entries(2, 3, 1_000));
+    assertEquals(2, hosted.read(3, 5).size());
   }
 }

@@ -208,4 +208,24 @@ class GroupSnapshotsTest {
     cluster.runSeconds(10);
     assertEquals(Long.MAX_VALUE, leader.snapshots.cutLimit(GROUP));
   }
+
+  @Test
+  void aSnapshotThatArrivesForAnEarlierPeerOfTheStoreIsNotInstalled() {
+    SnapshotManifest manifest = new SnapshotManifest(leader.describe(leader.engine), TableFormat.PLAIN, List.of(),
+        List.of());
+    behind.snapshots.arrived(new SnapshotArrival(1, 1, 99, leader.group.term(), manifest));
+    assertFalse(behind.group.restoring());
+  }
+
+  @Test
+  void aTransferToAReplicaThatHasLeftTheLoopStaysUntilTheReplicaIsForgotten() {
+    behind.onRequest = () -> behind.connected = false;
+    cluster.until(() -> !behind.connected);
+    behind.groups.remove(GROUP);
+    cluster.runSeconds(1);
+    assertEquals(1, behind.snapshots.underWay());
+    behind.snapshots.forget(GROUP);
+    cluster.runSeconds(1);
+    assertEquals(List.of(), behind.disk.names());
+  }
 }

@@ -30,6 +30,9 @@ public final class HandLanes implements SerialWorker.Factory {
     return works.get(name).step();
   }
 
+  /** What a lane asks before it sleeps. */
+  public boolean hasWork(String name) { return works.get(name).hasWork(); }
+
   /** Steps until there is nothing to do. */
   public void run(String name) {
     while (works.get(name).step() == 0) {}

@@ -49,4 +49,12 @@ class LogAdoptionTest {
     assertEquals(2, log.group(5).lastIndex());
     assertEquals(new StoredState(4, 0, 2), log.group(5).state(), "a newer term has no vote yet");
   }
+
+  /** Resetting the log would hide that entries are missing between the two. */
+  @Test
+  void aLogThatBeginsBehindTheEngineIsLeftForTheGroupToRefuse() {
+    log.write(List.of(new LogOperation.Compact(5, 3)));
+    assertFalse(LogAdoption.adopt(log, 5, 1, 1));
+    assertEquals(new StoredMark(3, 2), log.group(5).mark());
+  }
 }

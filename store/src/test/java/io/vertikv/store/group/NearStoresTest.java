@@ -1,8 +1,10 @@
 package io.vertikv.store.group;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NearStoresTest {
@@ -49,5 +51,11 @@ class NearStoresTest {
     assertFalse(areNearAfter(QUICK));
     nowNanos++;
     assertTrue(areNearAfter(QUICK));
+  }
+
+  @Test
+  void aStoreIsFarOnlyIfItHasAnsweredAndNeverQuickly() {
+    areNearAfter(QUICK, SLOW);
+    assertEquals(List.of(true, false, true), List.of(stores.isNear(1), stores.isNear(2), stores.isNear(3)));
   }
 }

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three stores with many groups. Store 1 leads them all, and store 3 restarts and is slow to read its messages. */
@@ -245,5 +246,31 @@ class PeerReturnsTest {
 
     @Override
     public void applied(List<LogEntry> entries) { group.applied(entries.getLast().index()); }
+  }
+
+  @Test
+  void leadersThatAreGoneOrAwakeWhenTheirTurnComesAreSkipped() throws IOException {
+    int count = PeerReturns.ACTIVE_MAX + 3;
+    electAndLoseThird(count);
+    startThird();
+    store(1).groups.connected(3);
+    store(1).groups.remove(count - 2);
+    RaftGroup awake = store(1).groups.group(count - 1);
+    awake.wakeForLease();
+    awake.pump();
+    runUntil(() -> store(1).groups.all().stream().noneMatch(RaftGroup::missesAPeer));
+  }
+
+  @Test
+  @Tag("slow")
+  void onlySoManyGroupsOfALoopAskForVotesAtATime() throws IOException {
+    for (long id = 1; id <= 3; id++) stores.add(new Store(id, ElectionLimiter.UNDER_WAY_MAX + 50));
+    store(1).start();
+    List<RaftGroup> all = List.copyOf(store(1).groups.all());
+    for (int pause = 0; pause < 4; pause++) {
+      loop.advance(500);
+      all.forEach(RaftGroup::tick);
+    }
+    assertEquals(ElectionLimiter.UNDER_WAY_MAX, store(1).groups.all().stream().filter(RaftGroup::campaigns).count());
   }
 }

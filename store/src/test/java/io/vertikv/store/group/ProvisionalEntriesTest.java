@@ -196,6 +196,24 @@ class ProvisionalEntriesTest {
   }
 
   @Test
+  void aRemovedReplicaAppliesNoEntryWhosePreparationEndsLater() {
+    List<Runnable> passes = new ArrayList<>();
+    group.gate(new ApplyGate() {
+      @Override
+      public boolean stopsAt(LogEntry entry) { return textOf(entry).equals("b"); }
+
+      @Override
+      public void prepare(LogEntry entry, Runnable pass) { passes.add(pass); }
+    });
+    receive(1, 0, 2, "a", "b");
+    work();
+    group.retire(() -> {});
+    passes.getFirst().run();
+    work();
+    assertEquals(List.of("a"), applied);
+  }
+
+  @Test
   void aCommitDuringAReplayThatStopsAtTheProvisionalEntryIsNotMissed() {
     receive(1, 0, 0, "a", "?b");
     keepIn(Source.REPLAY);

@@ -26,6 +26,7 @@ import io.vertikv.raft.message.Quiesce;
 import io.vertikv.raft.message.RaftMessage;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.message.VoteReply;
+import io.vertikv.raft.progress.ProgressState;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.DropReason;
 import io.vertikv.raft.ready.ProposeOutcome;
@@ -41,6 +42,8 @@ import io.vertikv.store.group.catchup.CatchUpBudget;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.PeerAddresses;
+import io.vertikv.store.raftlog.GroupLog;
+import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.SegmentedLog;
 import io.vertikv.store.raftlog.writer.LogAdmission;
@@ -771,5 +774,107 @@ class RaftGroupTest {
 
     @Override
     public void applied(List<LogEntry> entries) { group.applied(entries.getLast().index()); }
+  }
+
+  @Test
+  void aRemovedReplicaBeginsNoRestoreThatHasWaitedForItsLog() {
+    snapshots = new SnapshotPort() {
+      @Override
+      public void send(RaftGroup from, SnapshotNeed need, long store) { throw new AssertionError("it does not lead"); }
+
+      @Override
+      public void restore(RaftGroup into, SnapshotMark mark, RestoreListener done) {
+        throw new AssertionError("it is removed");
+      }
+    };
+    open(THREE);
+    step(12, new AppendRequest(2, 1, LogMark.ZERO, entries(1, 2, 3), 3, 5));
+    disk();
+    lanes.run("apply");
+    loop.run();
+    group.compact(2, Long.MAX_VALUE, true);
+    step(12, new InstallSnapshot(2, 1, new SnapshotMark(new LogMark(9, 1), THREE)));
+    List<String> told = new ArrayList<>();
+    group.retire(() -> told.add("still"));
+    disk();
+    assertEquals(List.of("still"), told);
+  }
+
+  @Test
+  void aRemovedReplicaDoesNotCountAsCampaigning() {
+    open(THREE);
+    awaitVoteRequest();
+    assertTrue(group.campaigns());
+    group.retire(() -> {});
+    assertFalse(group.campaigns());
+  }
+
+  @Test
+  void theOnlyReplicaJoinsOneAppendAtATimeAndNoneOnAFullDisk() {
+    open(Membership.of(PeerSet.of(1)));
+    disk();
+    assertTrue(group.mayJoin());
+    group.join(assertInstanceOf(ProposeOutcome.Proposed.class, group.propose(bytes("a"))).index(), new JointAppend(1));
+    assertFalse(group.mayJoin());
+    group.pump();
+    assertTrue(group.mayJoin());
+    diskFull = true;
+    group.propose(bytes("b"));
+    group.pump();
+    assertFalse(group.mayJoin());
+  }
+
+  @Test
+  void aLeaderReservesNoLogOnAFullDiskOrDuringATransfer() {
+    open(THREE);
+    becomeLeader();
+    assertFalse(group.mayJoin(), "it is not the only replica");
+    diskFull = true;
+    group.propose(bytes("a"));
+    group.pump();
+    assertFalse(group.reserveLog());
+    diskFull = false;
+    group.tick();
+    assertTrue(group.reserveLog());
+    group.releaseLog();
+    assertTrue(group.transferLeader(2));
+    assertFalse(group.reserveLog());
+  }
+
+  @Test
+  void aStateMachineCanHoldChangesOfMembersBack() {
+    open(THREE);
+    becomeLeader();
+    group.changeMembersOnly(() -> false);
+    assertEquals(new ProposeOutcome.Dropped(DropReason.CHANGE_IN_PROGRESS),
+        group.proposeMembership(List.of(new PeerChange.Remove(3)), group.addresses()));
+    assertEquals(THREE, group.membership());
+  }
+
+  @Test
+  void aFollowerChangesNoMembers() {
+    open(THREE);
+    step(12, new AppendRequest(2, 1, LogMark.ZERO, entries(1, 2), 0, 5));
+    assertInstanceOf(ProposeOutcome.NotLeader.class,
+        group.proposeMembership(List.of(new PeerChange.Remove(3)), group.addresses()));
+  }
+
+  @Test
+  void anEntryHasItsTermBeforeItIsDurable() {
+    open(THREE);
+    step(12, new AppendRequest(2, 1, LogMark.ZERO, entries(1, 2), 0, 5));
+    assertEquals(List.of(1L, GroupLog.NO_TERM), List.of(group.logTerm(2), group.logTerm(3)));
+  }
+
+  @Test
+  void aSnapshotForAPeerWithoutAnAddressCountsAsFailed() {
+    limits = GroupLimits.defaults();
+    open(Membership.of(THREE.voters(), PeerSet.of(4)));
+    becomeLeader();
+    group.peerEmpty(4);
+    loop.run();
+    group.tick();
+    assertEquals(ProgressState.PROBING, group.status().peers().getLast().state());
+    assertFalse(group.missesAPeer());
   }
 }

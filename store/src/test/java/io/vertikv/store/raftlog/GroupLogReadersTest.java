@@ -4,16 +4,22 @@ import static io.vertikv.store.raftlog.Logs.append;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.store.raftlog.device.FileLogDevice;
+import io.vertikv.store.raftlog.device.LogFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Readers on other threads while the writer appends, moves entries and deletes and reuses segment files under them. */
 class GroupLogReadersTest {
@@ -89,4 +95,54 @@ class GroupLogReadersTest {
   }
 
   private static String text(long index) { return ("entry " + index + " ").repeat(20); }
+
+  /** A segment whose reads let the writer go first. */
+  private record Overtaken(LogFile file, Consumer<ByteBuffer> onRead) implements LogFile {
+    @Override
+    public long capacity() { return file.capacity(); }
+
+    @Override
+    public void write(ByteBuffer source, long position) throws IOException { file.write(source, position); }
+
+    @Override
+    public void read(ByteBuffer target, long position) throws IOException {
+      onRead.accept(target);
+      if (target.hasRemaining()) file.read(target, position);
+    }
+
+    @Override
+    public void sync() throws IOException { file.sync(); }
+
+    @Override
+    public void close() throws IOException { file.close(); }
+  }
+
+  /** What the read of the first entry meets, after the writer has moved both entries and deleted their segment. */
+  enum Race {
+    CLOSED_FILE, REUSED_FILE, NO_SEGMENT
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aReadThatAMoveOvertakesIsRepeatedAtTheNewPlace(Race race) throws IOException {
+    SimLogDevice device = Logs.device();
+    SegmentedLog written = SegmentedLog.open(device, new RaftLogConfig(4096, 4096, 0, 2, 4096));
+    Logs.writeEach(written, append(1, 1, 1, text(1)), append(1, 2, 1, text(2)));
+    IndexView found = written.group(1).index().view();
+    SegmentTable segments = new SegmentTable();
+    GroupLog group = new GroupLog(1, segments);
+    LogFile old = device.open(1);
+    segments.add(new Segment(1, new Overtaken(old, target -> {
+      for (StoredEntry entry : written.group(1).entries(1, 3, Long.MAX_VALUE))
+        group.index().move(List.of(entry), Segment.place(2, Segment.offsetOf(found.place(entry.index()))));
+      group.publish();
+      segments.removeOldest();
+      if (race == Race.REUSED_FILE) target.position(target.limit());
+    }), 0));
+    segments.add(new Segment(2, device.open(1), 0));
+    for (long index = 1; index <= 2; index++) group.index().add(1, found.place(index), found.length(index), null);
+    group.publish();
+    if (race == Race.CLOSED_FILE) old.close();
+    read(group, 1, 3);
+  }
 }

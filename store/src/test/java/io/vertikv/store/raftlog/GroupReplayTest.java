@@ -91,4 +91,27 @@ class GroupReplayTest {
     assertEquals(cut + 1, index.first());
     assertEquals(cut + 65, index.last());
   }
+
+  @Test
+  void aLogWhoseFirstEntriesWereNeverMovedIsQuarantined() throws IOException {
+    append(4, 8);
+    assertEquals(new GroupHealth.Quarantined("entries 1..3 are missing"), replay());
+  }
+
+  @Test
+  void aTruncationInAGapDropsAllThatLiesBehindIt() throws IOException {
+    append(500, 501);
+    rewrite(1, 63);
+    encoder.truncate(GROUP, ordinal++, 64);
+    assertEquals(GroupHealth.HEALTHY, replay());
+    assertEquals(63, index.last());
+  }
+
+  @Test
+  void aCompactionIntoAGapDoesNotCloseIt() throws IOException {
+    append(500, 501);
+    rewrite(1, 3);
+    encoder.compact(GROUP, ordinal++, new StoredMark(200, TERM));
+    assertEquals(new GroupHealth.Quarantined("entry 201 cannot be read"), replay());
+  }
 }

@@ -56,4 +56,23 @@ class LogReclaimerTest {
     reclaimer.stalled();
     assertFalse(reclaimer.due(), "a move that finds no room waits for the next segment");
   }
+
+  @Test
+  void theEntriesOfAQuarantinedGroupAreNotMoved() {
+    for (int sequence = 1; sequence <= 3; sequence++) segments.add(new Segment(sequence, new LargeFile(), 0));
+    group(1, 1, 1).index().quarantine(new GroupHealth.Quarantined("damaged"));
+    GroupLog sound = group(2, 1, 1);
+    LogReclaimer reclaimer = new LogReclaimer(Logs.SMALL, segments, groups, Long.MAX_VALUE);
+    assertEquals(List.of(new LogReclaimer.Move(sound, 1, 2)), reclaimer.moves());
+    reclaimer.keepFrom(1);
+    assertEquals(List.of(), reclaimer.moves(), "a damaged segment stays as it is");
+  }
+
+  @Test
+  void aStepMovesABoundedNumberOfEntriesHoweverSmallTheyAre() {
+    for (int sequence = 1; sequence <= 3; sequence++) segments.add(new Segment(sequence, new LargeFile(), 0));
+    GroupLog group = group(1, 1, 5_000);
+    assertEquals(List.of(new LogReclaimer.Move(group, 1, 1025)),
+        new LogReclaimer(new RaftLogConfig(4096, 4096, 0, 2, 1 << 20), segments, groups, Long.MAX_VALUE).moves());
+  }
 }

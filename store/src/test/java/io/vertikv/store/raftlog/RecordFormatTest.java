@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.store.raftlog.device.LogFile;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -122,5 +123,10 @@ class RecordFormatTest {
       end = cursor.end();
     }
     return HexFormat.of().formatHex(device.bytes(1), 48, end);
+  }
+
+  @Test
+  void aHeaderThatIsCutOffIsNoHeader() {
+    assertNull(SegmentHeader.decode(Arrays.copyOf(new SegmentHeader(42, 4096, 40).encode(), SegmentHeader.BYTES - 1)));
   }
 }

@@ -334,4 +334,49 @@ class SegmentedLogTest {
     assertEquals(term, reopened.group(2).state().term());
     assertEquals(List.of("y".repeat(3000)), payloads(reopened.group(2)));
   }
+
+  /** Votes use up the room that is kept for compactions, at times down to less than the mark that a deletion and a close write. */
+  @Test
+  void aLogWithoutRoomForAMarkDeletesNoSegmentThatAStartWouldMiss() throws IOException {
+    int refusals = 0;
+    for (int bytes = 3000; bytes < 3120; bytes += 8) {
+      SimLogDevice disk = Logs.device();
+      SegmentedLog log = SegmentedLog.open(disk, SMALL);
+      writeEach(log, append(1, 1, 1, "x".repeat(3000)), append(2, 1, 1, "y".repeat(bytes)), new LogOperation.Remove(1));
+      disk.spaceBytes(0);
+      long term = 0;
+      while (log.write(List.of(state(2, term + 1, 0, 0))) == WriteOutcome.WRITTEN) term++;
+      if (!log.reclaim()) refusals++;
+      log.close();
+      disk.spaceBytes(Long.MAX_VALUE);
+      SegmentedLog reopened = reopened(disk, SMALL);
+      assertEquals(term, reopened.group(2).state().term());
+      assertEquals(List.of("y".repeat(bytes)), payloads(reopened.group(2)));
+    }
+    assertTrue(refusals > 0);
+  }
+
+  @Test
+  void anEmptyBatchWritesNothing() throws IOException {
+    SegmentedLog log = SegmentedLog.open(device, SMALL);
+    assertEquals(WriteOutcome.WRITTEN, log.write(List.of()));
+    assertFalse(log.unsynced());
+  }
+
+  @Test
+  void entriesOfMoreThanOneReadOfTheDeviceComeBackWhole() throws IOException {
+    RaftLogConfig uncached = new RaftLogConfig(2 << 20, 4096, 0, 4, 4096);
+    SegmentedLog log = SegmentedLog.open(device, uncached);
+    String[] texts = {"a".repeat(500_000), "b".repeat(500_000), "c".repeat(500_000), "d"};
+    writeEach(log, append(1, 1, 1, texts));
+    assertEquals(List.of(texts), payloads(log.group(1)));
+  }
+
+  @Test
+  void anEntryWhoseLengthIsDamagedIsNotServed() throws IOException {
+    writeEach(SegmentedLog.open(device, SMALL), append(1, 1, 1, "a"));
+    SegmentedLog log = SegmentedLog.open(device, SMALL);
+    device.flip(1, 8 * (Segment.offsetOf(log.group(1).index().view().place(1)) + Integer.BYTES));
+    assertThrows(CorruptLog.class, () -> payloads(log.group(1)));
+  }
 }

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -272,5 +273,86 @@ class SnapshotFailureTest {
     handle.cancel();
     assertEquals(new SendOutcome.Cancelled(), awaitOutcome());
     assertEquals(0, pair.sender.underWay());
+  }
+
+  @Test
+  void aSnapshotThatIsCancelledInLineLeavesItsPlaceToTheNextOnes() {
+    for (int i = 0; i < pair.config.sendsMax(); i++) pair.send(1);
+    SnapshotSender.Handle waiting = pair.send(1);
+    pair.loop.runForMillis(1);
+    pair.sender.cancelRegion(Regions.REGION + 1);
+    assertEquals(pair.config.sendsMax() + 1, pair.sender.underWay());
+    waiting.cancel();
+    assertEquals(new SendOutcome.Cancelled(), awaitOutcome());
+    pair.loop.until(() -> pair.sender.underWay() == 0);
+    for (int i = 0; i <= pair.config.sendsMax(); i++) pair.send(1);
+    List<Long> begun = new ArrayList<>();
+    pair.sender.cancelAll();
+    pair.loop.runForMillis(100);
+    for (int i = 0; i <= pair.config.sendsMax(); i++) {
+      pair.send(1, state -> {
+        begun.add(pair.loop.nanoTime());
+        return Regions.describe(state);
+      });
+    }
+    pair.loop.runForMillis(3);
+    assertEquals(pair.config.sendsMax(), begun.size(), "no place was lost, and none was added");
+  }
+
+  @Test
+  void theStateOfAnotherRegionIsNotSent() {
+    pair.sender.send(new SnapshotTask(Regions.REGION + 1, 1, 11, SnapshotPair.RECEIVER, 12, 1, Regions::describe),
+        pair.outcomes::add);
+    assertEquals(new SendOutcome.Failed("the source described region 7"), awaitOutcome());
+    assertReceiverKeepsNothing();
+  }
+
+  @Test
+  void aSnapshotThatWasDiscardedDoesNotArriveAgainWithALaterLeadersOffer() {
+    ask(offer(TRANSFER, MANIFEST));
+    ask(chunk(0, 0, DATA));
+    ask(new Finish(TRANSFER));
+    pair.receiver.discard(POINT.id());
+    pair.receiver.discard(POINT.id());
+    assertEquals(new SnapshotAnswer.Busy(), ask(new Offer(TRANSFER, 2, 13, 12, MANIFEST)));
+    assertEquals(1, pair.arrivals.size());
+    pair.receiver.discard(POINT.id());
+    assertReceiverKeepsNothing();
+  }
+
+  @Test
+  void aRestoreThatWaitsForRoomIsLeftToTheNextStartOfAStoreThatStops() throws IOException {
+    SnapshotId id = pair.sendWell();
+    List<RestoreOutcome> outcomes = new ArrayList<>();
+    to.fail(FailingEngine.Call.INGEST, EngineFailure.Kind.DISK_FULL);
+    pair.receiver.restore(id, false, outcomes::add);
+    pair.loop.runForMillis(50);
+    pair.receiver.stop();
+    pair.loop.runForMillis(50);
+    to.recover();
+    pair.loop.runForMillis(50);
+    assertEquals(List.of(), outcomes);
+    SnapshotRecovery.run(to, new SnapshotStore(toDisk));
+    assertEquals(Regions.content(from, true), Regions.content(to, true));
+  }
+
+  @Test
+  void rowsThatAreLeftInTheRangeOfANewReplicaAreReplacedToo() {
+    SnapshotId id = pair.sendWell();
+    to.write(new EngineBatch().put(Family.WRITE, Regions.RANGE.start(), DATA));
+    pair.isNew = true;
+    assertInstanceOf(RestoreOutcome.Restored.class, pair.restore(id));
+    assertEquals(Regions.content(from, true), Regions.content(to, true));
+  }
+
+  @Test
+  @Tag("slow")
+  void aFileOfManyMegabytesArrivesWhole() {
+    byte[] large = new byte[5 << 20];
+    random.nextBytes(large);
+    from.write(new EngineBatch().put(Family.WRITE, Regions.RANGE.start(), large));
+    SnapshotPair quick = new SnapshotPair(SnapshotConfig.of(0, 1, 0), from, fromDisk, to, toDisk);
+    assertInstanceOf(RestoreOutcome.Restored.class, quick.restore(quick.sendWell()));
+    assertEquals(Regions.content(from, true), Regions.content(to, true));
   }
 }

@@ -142,4 +142,13 @@ class SnapshotManifestCodecTest {
   private static void refused(SnapshotManifest manifest) {
     assertThrows(MalformedBytes.class, () -> SnapshotManifestCodec.decode(SnapshotManifestCodec.encode(manifest)));
   }
+
+  @Test
+  void aCountThatIsNegativeAsALongIsRefused() {
+    byte[] good = SnapshotManifestCodec.encode(manifest()).array();
+    // Without the count of files, which is 0, and the checksum.
+    byte[] bad = new ByteWriter().raw(good, 0, good.length - 1 - Integer.BYTES).varint(Long.MIN_VALUE).toByteArray();
+    assertThrows(MalformedBytes.class,
+        () -> SnapshotManifestCodec.decode(new ByteWriter().raw(bad).u32(Crc.of(bad)).toBytes()));
+  }
 }

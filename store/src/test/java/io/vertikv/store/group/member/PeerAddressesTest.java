@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class PeerAddressesTest {
@@ -27,5 +29,13 @@ class PeerAddressesTest {
         .replace("09", "07")}) {
       assertThrows(MalformedBytes.class, () -> PeerAddresses.decode(HexFormat.of().parseHex(damaged)));
     }
+  }
+
+  /** The count has one byte. */
+  @Test
+  void tooManyPeersAreNotEncoded() {
+    PeerAddresses many = PeerAddresses
+        .of(LongStream.rangeClosed(1, 256).boxed().collect(Collectors.toMap(peer -> peer, _ -> 1L)));
+    assertThrows(IllegalArgumentException.class, many::attachment);
   }
 }

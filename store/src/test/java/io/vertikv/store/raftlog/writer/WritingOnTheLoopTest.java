@@ -2,7 +2,9 @@ package io.vertikv.store.raftlog.writer;
 
 import static io.vertikv.store.raftlog.Logs.append;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.store.group.HandLanes;
@@ -171,5 +173,18 @@ class WritingOnTheLoopTest {
     writer.whenRoom(loop, () -> acknowledged.add(1L));
     loop.run();
     assertEquals(List.of(1L), acknowledged);
+  }
+
+  /** A wake is lost if it comes between the lane's last step and its sleep. */
+  @Test
+  void theLaneDoesNotSleepWhileALoopHasLeftItASyncOrAsksForOne() throws IOException {
+    start(new SyncMode.Interval(5));
+    assertFalse(lanes.hasWork("log-writer"));
+    turn(10);
+    assertTrue(lanes.hasWork("log-writer"));
+    lanes.run("log-writer");
+    assertFalse(lanes.hasWork("log-writer"));
+    writer.whenSynced(loop, _ -> {});
+    assertTrue(lanes.hasWork("log-writer"));
   }
 }
