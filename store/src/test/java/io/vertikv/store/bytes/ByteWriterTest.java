@@ -2,6 +2,7 @@ package io.vertikv.store.bytes;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -20,5 +21,12 @@ class ByteWriterTest {
     byte[] measured = ByteWriter.measured(codec);
     assertArrayEquals(plain.toByteArray(), measured);
     assertSame(firstBuffer.get(), measured);
+  }
+
+  @Test
+  void aCutDoesNotBringBackBytesThatWereCutBefore() {
+    ByteWriter out = new ByteWriter().u64(1);
+    out.cutBack(2);
+    assertThrows(IllegalArgumentException.class, () -> out.cutBack(3));
   }
 }

@@ -2,6 +2,7 @@ package io.vertikv.store.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.store.bytes.ByteReader;
@@ -34,5 +35,17 @@ class RoundTripsTest {
   @ValueSource(strings = {"7fffffff", "ffffffff", "00000002" + STORE_2, "00000002" + STORE_7 + STORE_2})
   void aDamagedTableIsRefused(String hex) {
     assertThrows(MalformedBytes.class, () -> RoundTrips.read(new ByteReader(HexFormat.of().parseHex(hex))));
+  }
+
+  @Test
+  void tablesDifferByTheirStoresAndByTheirTimes() {
+    RoundTrips trips = RoundTrips.of(new TreeMap<>(Map.of(2L, 100)), Integer::intValue);
+    assertNotEquals(trips, RoundTrips.of(new TreeMap<>(Map.of(3L, 100)), Integer::intValue));
+    assertNotEquals(trips, RoundTrips.of(new TreeMap<>(Map.of(2L, 101)), Integer::intValue));
+  }
+
+  @Test
+  void anEmptyAnswerToAProbeIsRefused() {
+    assertThrows(MalformedBytes.class, () -> ProbeWire.decode(new byte[0], null));
   }
 }

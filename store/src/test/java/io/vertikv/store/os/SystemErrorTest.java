@@ -17,4 +17,9 @@ class SystemErrorTest {
       System.setProperty("native.encoding", before);
     }
   }
+
+  @Test
+  void anExceptionWithoutAMessageNamesNoError() {
+    assertFalse(SystemError.NO_SPACE.isIn(null));
+  }
 }

@@ -43,6 +43,7 @@ class RegionRecordTest {
     RECORD.put(7, batch);
     new RegionRecord(KeyRange.ALL, RegionEpoch.FIRST).put(2, batch);
     batch.put(Family.META, HexFormat.of().parseHex("67" + "0000000000000005" + "01"), new byte[]{1});
+    batch.put(Family.META, HexFormat.of().parseHex("67" + "0000000000000005" + "0303"), new byte[]{1});
     engine.write(batch);
     assertEquals(Map.of(2L, new RegionRecord(KeyRange.ALL, RegionEpoch.FIRST), 7L, RECORD), RegionRecord.all(engine));
     assertEquals(Optional.of(RECORD), RegionRecord.read(engine, 7));

@@ -1,6 +1,7 @@
 package io.vertikv.store.version;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import org.junit.jupiter.api.Test;
 
@@ -18,5 +19,13 @@ class NodeVersionTest {
     assertEquals("1.0.0", new NodeVersion("1.0.0", 21).release());
     assertEquals("1.2.0", new NodeVersion("1.2.0", 30).release());
     assertEquals("", NodeVersion.UNTOLD.release());
+  }
+
+  @Test
+  void theClustersVersionNeitherFallsNorRisesAboveThisProgram() {
+    ClusterVersion version = ClusterVersion.newest();
+    version.raise(Feature.FLOOR);
+    assertThrows(IllegalArgumentException.class, () -> version.raise(Feature.NEWEST + 1));
+    assertEquals(Feature.NEWEST, version.known());
   }
 }

@@ -230,4 +230,18 @@ class MessageCodecTest {
   private static GroupMessage read(ByteBuf bytes) {
     return MessageCodec.read(new WireReader().over(bytes, 0, bytes.readableBytes()));
   }
+
+  @Test
+  void entriesWhoseIndexesWouldNotBePositiveAreRefused() {
+    LogEntry entry = new LogEntry(0x12, 5, EntryKind.NO_OP, Payload.NONE);
+    ByteBuf bytes = bytes(new GroupMessage(1, 2, new AppendRequest(3, 4, MARK, List.of(entry), 0, 0)));
+    for (long previous : List.of(-1L, Long.MAX_VALUE))
+      assertThrows(MalformedBytes.class, () -> read(bytes.setLong(38, previous)));
+  }
+
+  @Test
+  void aMessageOfAnotherKindCarriesNoReplicatedIndex() {
+    WakeUp message = new WakeUp(3, 4);
+    assertEquals(bytes(new GroupMessage(1, 2, message)), bytes(new GroupMessage(1, 2, message, 9)));
+  }
 }

@@ -549,4 +549,82 @@ class LinkTest {
     LogEntry entry = new LogEntry(1, 1, EntryKind.COMMAND, new EntryBytes(Bytes.of(new byte[bytes])));
     return new GroupMessage(group, 1, new AppendRequest(1, 1, LogMark.ZERO, List.of(entry), 0, 0));
   }
+
+  @Test
+  void aConnectionThatIsEndingTakesNoFurtherRequestAndSendsNoLaterAnswer() {
+    one.connectTo(two);
+    two.boxes.get(0).answers = false;
+    Outcome slow = ask("b", 1000);
+    transport().flush();
+    time.run(5);
+    two.boxes.get(0).answers = true;
+    MemoryNet.End answering = net.last().other();
+    answering.stuck = true;
+    for (int i = 0; i < 2; i++) {
+      transport().request(2, new byte[7000], Transport.NO_DEADLINE, outcome());
+      transport().flush();
+      time.run(5);
+    }
+    Outcome late = ask("b", 1000);
+    transport().flush();
+    two.transports.get(0).loop().execute(() -> two.boxes.get(0).unanswered.getFirst().accept(new byte[1]));
+    time.run(5);
+    answering.unstick();
+    time.run(20);
+    assertEquals(3, two.boxes.get(0).questions.size());
+    assertEquals(List.of("LOST"), slow.ends);
+    assertEquals(List.of("LOST"), late.ends);
+  }
+
+  @Test
+  void aConnectionThatBreaksReleasesAllThatWaitedForTheFlush() {
+    RpcConfig roomy = new RpcConfig(RpcConfig.defaults().limits(), CONFIG.intervals());
+    MemoryStore three = new MemoryStore(time, net, MemoryStore.identity(3), roomy, 1);
+    three.connectTo(two);
+    for (int i = 0; i < 3; i++) three.transports.getFirst().send(2, append(0, 20_000));
+    net.last().close();
+    time.run(0);
+    assertEquals(0, net.unreleasedBuffers());
+    three.stop();
+  }
+
+  @Test
+  void aStoppedLoopHearsNothingOfWhatWasHandedToIt() {
+    one.connectTo(two);
+    two.transports.get(1).loop().execute(two.transports.get(1)::stop);
+    send(2);
+    time.run(5);
+    assertEquals(List.of(0L), groups(two, 0));
+    assertEquals(List.of(), groups(two, 1));
+  }
+
+  @Test
+  void aConnectionThatEndsWhileItsReadingPausesDeliversWhatItHadHandedOver() {
+    one.connectTo(two);
+    time.block(two.transports.get(1).loop(), 100);
+    transport().send(2, append(1, 5000));
+    transport().flush();
+    time.run(5);
+    assertEquals(1, two.exchange.counters().readingPaused.sum());
+    net.last().close();
+    time.run(300);
+    send(2);
+    time.run(5);
+    assertEquals(List.of(1L, 1L), groups(two, 1));
+  }
+
+  @Test
+  void tasksThatSendOnAndOnDoNotPutTheFlushOffForEver() {
+    one.connectTo(two);
+    int flushes = net.last().flushes;
+    sendInChain(20);
+    time.run(5);
+    assertTrue(net.last().flushes >= flushes + 4);
+    assertEquals(20, groups(two, 0).size());
+  }
+
+  private void sendInChain(int tasks) {
+    send(1);
+    if (tasks > 1) transport().loop().execute(() -> sendInChain(tasks - 1));
+  }
 }

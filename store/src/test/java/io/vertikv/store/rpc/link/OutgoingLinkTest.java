@@ -226,4 +226,14 @@ class OutgoingLinkTest {
     @Override
     public String remote() { return "the test"; }
   }
+
+  @Test
+  void aTransportCanBeStoppedBeforeItsStart() {
+    Exchange exchange = new Exchange(MemoryStore.identity(1), CONFIG, LoopPlacement.FIRST, 1);
+    LoopTransport unstarted = new LoopTransport(exchange, 0, time.newLoop(), (_, attempt) -> attempts.add(attempt),
+        new SplittableRandom(1));
+    unstarted.stop();
+    unstarted.connectTo(Map.of(2L, ADDRESS));
+    assertEquals(1, attempts.size(), "only that of the started transport");
+  }
 }

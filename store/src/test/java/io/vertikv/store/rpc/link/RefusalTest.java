@@ -11,6 +11,10 @@ import io.netty.buffer.Unpooled;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RpcConfig;
 import io.vertikv.store.rpc.StoreIdentity;
+import io.vertikv.store.rpc.codec.FrameKind;
+import io.vertikv.store.rpc.codec.HandshakeCodec;
+import io.vertikv.store.rpc.codec.Hello;
+import io.vertikv.store.rpc.codec.WireReader;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
@@ -18,10 +22,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import io.vertikv.store.rpc.codec.FrameKind;
-import io.vertikv.store.rpc.codec.HandshakeCodec;
-import io.vertikv.store.rpc.codec.Hello;
-import io.vertikv.store.rpc.codec.WireReader;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -307,5 +307,18 @@ class RefusalTest {
     Unpooled.wrappedBuffer(frame).setInt(0, 1 + body.length).setByte(4, kind);
     System.arraycopy(body, 0, frame, 5, body.length);
     return frame;
+  }
+
+  @Test
+  void nothingIsDeliveredOfAStoreWhileItsRefusalWaitsToLeave() {
+    MemoryNet.End store = welcomed();
+    store.other().stuck = true;
+    store.sendRaw(frame(FrameKind.WELCOME.number(), new byte[26]));
+    store.sendRaw(frame(FrameKind.REQUEST.number(), ByteBuffer.allocate(13).putLong(1).putInt(1).array()));
+    time.run(5);
+    assertEquals(List.of(), host.boxes.getFirst().questions);
+    store.other().unstick();
+    time.run(5);
+    assertTrue(store.isClosed());
   }
 }

@@ -8,7 +8,9 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderException;
 import io.vertikv.store.rpc.link.LinkConnection;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -53,5 +55,13 @@ class SocketChannelTest implements LinkConnection.Events {
     channel.runPendingTasks();
     assertEquals(7, channel.<ByteBuf>readOutbound().readByte());
     assertEquals(List.of("closed by this side"), ends);
+  }
+
+  @Test
+  void aReasonIsTheFirstCauseAndShort() {
+    assertEquals("the connection was closed",
+        SocketDialer.reason(new IOException("wrapped", new ClosedChannelException())));
+    assertEquals("java.io.EOFException", SocketDialer.reason(new EOFException()));
+    assertEquals("x".repeat(100) + "…", SocketDialer.reason(new IOException("x".repeat(5_000))));
   }
 }

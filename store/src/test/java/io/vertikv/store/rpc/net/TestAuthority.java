@@ -1,6 +1,5 @@
 package io.vertikv.store.rpc.net;
 
-import javax.net.ssl.KeyManager;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.Optional;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -34,9 +34,12 @@ public final class TestAuthority {
 
   /** Writes {@code authority.pem}, and {@code store.pem} with {@code store.key} for a store on 127.0.0.1. */
   public TlsFiles writeTo(Path folder, boolean hostsChecked) throws IOException {
+    return writeTo(folder, hostsChecked, newKeys());
+  }
+
+  TlsFiles writeTo(Path folder, boolean hostsChecked, KeyPair store) throws IOException {
     TlsFiles files = new TlsFiles(folder.resolve("store.pem"), folder.resolve("store.key"),
         Optional.of(folder.resolve("authority.pem")), hostsChecked);
-    KeyPair store = newKeys();
     Files.writeString(files.key(), pem("PRIVATE KEY", store.getPrivate().getEncoded()));
     Files.writeString(files.certificate(), pem("CERTIFICATE", certificate("a store", store, alternativeName())));
     Files.writeString(folder.resolve("authority.pem"), pem("CERTIFICATE", certificate(name, keys, isAuthority())));

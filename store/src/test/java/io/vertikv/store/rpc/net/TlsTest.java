@@ -167,4 +167,17 @@ class TlsTest {
     stores.add(store);
     return store;
   }
+
+  /** With TLS 1.3 the dialer's handshake is over before the other side has checked its certificate. */
+  @Test
+  void aDialerThatIsNotBelievedAfterItsHandshakeGoesOnInPlainText() throws IOException {
+    SocketStore one = tolerant(1, ours);
+    SocketStore stranger = tolerant(2, new TestAuthority("theirs"));
+    Files.copy(folder.resolve("tolerant1/authority.pem"), folder.resolve("tolerant2/authority.pem"),
+        StandardCopyOption.REPLACE_EXISTING);
+    assertTrue(SocketStore.await(stranger.reloadCertificates()));
+    stranger.connectTo(one);
+    stranger.awaitConnected(one);
+    assertTrue(stranger.network.counters().plainLinks.sum() > 0);
+  }
 }

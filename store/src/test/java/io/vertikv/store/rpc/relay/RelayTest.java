@@ -12,6 +12,7 @@ import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Four stores on one loop. The link between the first and the second is cut. */
@@ -272,5 +274,33 @@ class RelayTest {
 
     @Override
     public void disconnected(long store) { heard.add("lost " + store); }
+  }
+
+  @Test
+  void aRelayRefusesWhatItsOriginShouldNotHaveSent() {
+    byte[] snapshot = RelayWire.forward(target.id, 0, new byte[]{(byte) RequestKind.SNAPSHOT.code()});
+    origin.request(relay.id, snapshot, Transport.NO_DEADLINE, new Outcome());
+    loop.run();
+    assertEquals(List.of("01"), outcomes);
+  }
+
+  @Test
+  void anAnswerOfARelayThatCannotBeDecodedCountsAsLost() {
+    for (byte[] answer : List.of(new byte[0], new byte[]{9}, RelayWire.failed(Transport.RequestFailure.DEADLINE))) {
+      assertFalse(RelayWire.isAnswered(answer));
+      RelayWire.reply(answer, new Outcome());
+    }
+    assertEquals(List.of("LOST", "LOST", "DEADLINE"), outcomes);
+  }
+
+  @Test
+  @Tag("slow")
+  void aRequestOrAnAnswerThatLeavesNoRoomForAnEnvelopeIsNotRelayed() {
+    byte[] huge = Arrays.copyOf(request(1), RelayWire.PAYLOAD_BYTES_MAX + 1);
+    origin.transport.request(target.id, huge, Transport.NO_DEADLINE, new Outcome());
+    ask(2);
+    target.answers.getFirst().accept(huge);
+    loop.run();
+    assertEquals(List.of("NOT_SENT", "LOST"), outcomes);
   }
 }
