@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
  */
 public final class MonotonicClocks {
   /** A deadline belongs to the clock that is at most so far before it. A store's reading is kept as long. */
-  static final long HORIZON_MILLIS = 60_000;
+  public static final long HORIZON_MILLIS = 60_000;
 
   private static final long FIRST_READING = 1L << 62;
   private static final int READING_BITS = 61;

@@ -148,7 +148,9 @@ public enum Feature {
   /** The prewrite of a batch may have a deadline, which is the end of a TTL on which the batch rests. */
   BATCH_DEADLINES(39),
   /** A leader keeps versions of the absent keys that clients watch, and the steps of a transaction read and check them. */
-  ABSENT_VERSIONS(39);
+  ABSENT_VERSIONS(39),
+  /** A command, and the prewrites of its transaction, may carry the deadline of a connection's writes (WRITE-DEADLINE). */
+  WRITE_DEADLINES(40);
 
   /** Of programs that know nothing of cluster versions. */
   public static final int OLDEST = 1;

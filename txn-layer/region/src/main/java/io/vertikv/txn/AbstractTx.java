@@ -46,6 +46,9 @@ public abstract class AbstractTx implements Tx, Execution, RegionAccess {
   public void ignoreTtls(boolean on) {}
 
   @Override
+  public void orderBefore(long deadline) {}
+
+  @Override
   public boolean isCancelled() { return false; }
 
   @Override

@@ -56,6 +56,13 @@ public interface Execution {
    */
   void ignoreTtls(boolean on);
 
+  /**
+   * The operation has found that a deadline on a store's {@linkplain io.vertikv.store.health.MonotonicClocks monotonic clock} has not passed, and
+   * must not be ordered after it. A run at a region has its place in the order already. A coordinator passes the deadline on to its prewrites.
+   * Needs {@link io.vertikv.store.version.Feature#WRITE_DEADLINES}.
+   */
+  void orderBefore(long deadline);
+
   /** True if the outcome will be discarded, so that a long operation may stop. */
   boolean isCancelled();
 

@@ -632,6 +632,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public void ignoreTtls(boolean on) {}
 
   @Override
+  public void orderBefore(long deadline) {}
+
+  @Override
   public boolean isCancelled() { return false; }
 
   @Override

@@ -113,9 +113,19 @@ public final class Args {
     return caller != null && caller.writesCopy() && caller.restores() == (copy == IncompleteCopy.OF_BACKUP);
   }
 
-  /** False if the command has no caller, or {@linkplain #writes writes a copy}. */
+  /** False if the command {@linkplain #writes writes a copy}. */
+  public boolean isOfClient() {
+    return caller == null || !caller.writesCopy();
+  }
+
+  /** True if the command has the caller of a restricted user. */
   public boolean isRestricted() {
-    return caller != null && !caller.writesCopy();
+    return caller != null && caller.restricts();
+  }
+
+  /** See {@link Caller#deadline}. */
+  public long deadline() {
+    return caller == null ? 0 : caller.deadline();
   }
 
   /** For a command on a range of raw keys. False: it must leave SQL's keys alone. */

@@ -9,8 +9,9 @@ import io.vertikv.txn.fence.WriteFence;
  *
  * @param client  its line of CLIENT LIST; nodes before cluster version 6 send only the address
  * @param encoded the user and its rules
+ * @param deadline of the connection's writes, on the monotonic clock of its node; 0: none
  */
-public record Caller(String client, byte[] encoded) {
+public record Caller(String client, byte[] encoded, long deadline) {
   /** For a command on a range of raw keys, which has a caller only if its user has no right to SQL's keys. */
   public static final Caller WITHOUT_SQL = new Caller("", new byte[0]);
 
@@ -19,6 +20,17 @@ public record Caller(String client, byte[] encoded) {
 
   private static final Caller RESTORER = new Caller("restore", new byte[0]);
   private static final String STANDBY = "standby";
+  /** The client of a caller that has only a deadline. */
+  private static final String UNRESTRICTED = "unrestricted";
+
+  public Caller(String client, byte[] encoded) { this(client, encoded, 0); }
+
+  /** @param caller null: the command has none yet */
+  public static Caller withDeadline(Caller caller, long deadline) {
+    return caller == null
+        ? new Caller(UNRESTRICTED, new byte[0], deadline)
+        : new Caller(caller.client, caller.encoded, deadline);
+  }
 
   /** For the commands by which a standby applies its primary's commits. */
   public static Caller ofStandby(long writer) {
@@ -38,6 +50,8 @@ public record Caller(String client, byte[] encoded) {
   boolean restoresWithoutSql() { return restores() && encoded.length > Long.BYTES; }
 
   boolean writesCopy() { return client.equals(STANDBY) || client.equals(FOLLOWER.client) || restores(); }
+
+  boolean restricts() { return !writesCopy() && !client.equals(UNRESTRICTED); }
 
   boolean restores() { return client.equals(RESTORER.client); }
 

@@ -36,6 +36,10 @@ public enum ErrorKind {
   STILL_STOPPING("TRYAGAIN the last writes of the master are still being applied"),
   /** A query's wait for the build of an index has timed out, though the cluster is well. */
   INDEX_BUILDING("TRYAGAIN the index is being built %s"),
+  /** Also if the leader's store does not know the clock of the connection's node. */
+  PAST_DEADLINE("TRYAGAIN the deadline of this connection's writes may have passed; see WRITE-DEADLINE"),
+  /** Of a flush whose later regions have answered {@link #PAST_DEADLINE}. */
+  PARTLY_PAST_DEADLINE("UNKNOWN %s may have passed; see WRITE-DEADLINE"),
   ROLE_CHANGED("CHECKPOINT the cluster's role has changed meanwhile"),
   OTHER_TIMELINE("TOOOLD That position is not on this cluster's timeline: the cluster has gone back to an earlier "
       + "state, such as an older copy of its folders, and may lack commits that you have read. Start over."),

@@ -33,6 +33,7 @@ import io.vertikv.resp.trace.TraceSink;
 import io.vertikv.resp.tracking.Tracking;
 import io.vertikv.store.admission.AdmissionPolicy;
 import io.vertikv.store.admission.AdmissionWaits;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.fanout.StoreCounters;
@@ -92,7 +93,8 @@ public final class FrontEnd {
     this.ports = ports;
     this.databases = new NodeDatabases(databases, ports.routes());
     expired = new ExpiredKeys(events, this.databases);
-    routes = new BoundCommands(table, sessionCommands.keySet(), ports.supported(), ports.replication()::dialect);
+    routes = new BoundCommands(table, sessionCommands.keySet(), ports.supported(), ports.replication()::dialect,
+        ports.clocks());
     code = IntStream.range(0, routes.count()).mapToObj(routes::at).map(route -> codeOf(route, sessionCommands))
         .toArray(SessionCommand[]::new);
     access = new Access(new CommandCatalog(routes), config.password(), this::usersChanged);
@@ -108,6 +110,8 @@ public final class FrontEnd {
   public SessionCommand code(BoundCommand route) { return code[route.index]; }
 
   Dispatch dispatchFor(FrontLoop loop) { return dispatch.apply(loop); }
+
+  public MonotonicClocks clocks() { return ports.clocks(); }
 
   public NodeDatabases databases() { return databases; }
 

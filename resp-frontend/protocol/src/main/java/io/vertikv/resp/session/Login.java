@@ -24,6 +24,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.fence.WriteFence;
+import io.vertikv.txn.region.RegionOperation.Mode;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -54,6 +55,7 @@ public final class Login {
   private SqlClient sql;
   private long writer = WriteFence.CLIENTS;
   private boolean restores;
+  private long writeDeadline;
   private Throttle.Role role = Throttle.Role.CLIENT;
   /** Null unless the user has limits. */
   private Throttle throttle;
@@ -257,8 +259,15 @@ public final class Login {
     return name != null && user.mayLock(name) && (!space.isOfSql(name) || user.mayUseRawKey(name));
   }
 
-  /** The arguments, with the user's rules where the command calls others or finds its keys itself. */
+  /** The arguments, with the user's rules where the command calls others or finds its keys itself, and with the deadline of a write. */
   public Args sign(BoundCommand command, Args args) {
+    Args signed = withCaller(command, args);
+    return writeDeadline == 0 || command.mode == Mode.READ
+        ? signed
+        : signed.by(Caller.withDeadline(signed.caller(), writeDeadline));
+  }
+
+  private Args withCaller(BoundCommand command, Args args) {
     if (writer() != WriteFence.CLIENTS && !WriteFence.isOfLocalRestore(writer))
       return args.by(restores ? Caller.ofRestore(writer, true) : Caller.ofStandby(writer));
     if (session.isInternal() && user.isUnrestricted() && session.frontEnd().replication().isFollowing()
@@ -281,6 +290,13 @@ public final class Login {
   }
 
   public void writeAs(long token) { writer = token; }
+
+  /** See {@link Caller#deadline}. */
+  public long writeDeadline() {
+    return writeDeadline;
+  }
+
+  public void writeBefore(long deadline) { writeDeadline = deadline; }
 
   /** Whether the connection's session commands run although this copy is incomplete. */
   public boolean isServedDuring(IncompleteCopy copy) {

@@ -15,7 +15,7 @@ final class AuditedCommands {
   private static final Set<String> ROUTINE = Set.of("allow-long-arguments", "allow-oom", "changes", "client|no-evict",
       "replay", "replconf", "restore-keys", "restore-part", "retention|renew", "retention|timeline",
       "snapshot|cursors", "snapshot|databases",
-      "snapshot|scan", "snapshot|scan-kept", "tikv.del", "tikv.row", "tikv.set");
+      "snapshot|scan", "snapshot|scan-kept", "tikv.del", "tikv.row", "tikv.set", "write-deadline");
   private static final Set<String> WITHOUT_ADMIN_FLAG = Set.of("flushall", "flushdb", "swapdb", "raw.delrange",
       "function|delete", "function|flush", "function|kill", "function|load", "function|restore", "script|flush",
       "script|kill");

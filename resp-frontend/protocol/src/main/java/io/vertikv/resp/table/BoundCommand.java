@@ -10,6 +10,7 @@ import io.vertikv.redis.command.Scope;
 import io.vertikv.redis.keyspace.KeySpace;
 import io.vertikv.redis.keyspace.KeySpaces;
 import io.vertikv.redis.type.DatabaseNumbers;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.fence.IncompleteCopy;
 import io.vertikv.txn.fence.WriteFence;
@@ -86,9 +87,11 @@ public final class BoundCommand {
   /** A query of an index, such as FT.SEARCH or TS.MRANGE. */
   public final boolean queriesIndex;
   private final Set<IncompleteCopy> refusedDuring;
+  private final MonotonicClocks clocks;
 
   BoundCommand(CommandSpec command, String name, int index, String codeName, CommandSpec.Handler handler,
-      List<BoundCommand> subcommands) {
+      List<BoundCommand> subcommands, MonotonicClocks clocks) {
+    this.clocks = clocks;
     this.command = command;
     this.name = name.toLowerCase(Locale.ROOT);
     this.index = index;
@@ -112,7 +115,7 @@ public final class BoundCommand {
     audited = AuditedCommands.includes(this.name, command);
     departure = command.departure();
     inSession = handler != null && command.sessionForm() != null
-        ? new BoundCommand(command, name, index, codeName, null, subcommands)
+        ? new BoundCommand(command, name, index, codeName, null, subcommands, clocks)
         : null;
     followsBlock = handler == null && command.is(Trait.FOLLOWS_BLOCK);
     queriesIndex = followsBlock && command.is(Flag.READONLY);
@@ -156,6 +159,11 @@ public final class BoundCommand {
     if (scope == Scope.KEYSPACE && tx.region().settingsMayBeStale()) DatabaseNumbers.confirmSettings(tx);
     // In the order of Redis.
     throw isFencedOff ? Errors.fencedOff(tx) : Errors.loading(copy);
+  }
+
+  /** Where the command runs. @throws CommandError its connection's deadline may have passed */
+  public void checkDeadline(Tx tx, Args args) {
+    if (args.deadline() != 0) WriteDeadlines.require(clocks, args.deadline(), tx);
   }
 
   /** False: it runs alone, and is not known over several regions. */

@@ -6,6 +6,7 @@ import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Errors;
 import io.vertikv.redis.command.generic.DumpCommands;
 import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.version.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,11 +19,15 @@ import java.util.function.Supplier;
 
 /** The command table as a node dispatches by it: each command and subcommand has an index and says what runs it. Immutable. */
 public final class BoundCommands {
+  /** Without a store. Its own clock stands still, and it knows no other. */
+  public static final MonotonicClocks NO_CLOCKS = new MonotonicClocks(0, () -> 0, 0);
+
   private final CommandTable table;
   private final Predicate<Feature> supported;
   /** In the table's order. */
   private final BoundCommand[] routes;
   private final Supplier<RdbDialect> dialect;
+  private final MonotonicClocks clocks;
   /** Subcommands included, by their index. */
   private final List<BoundCommand> all = new ArrayList<>();
   private final Map<String, BoundCommand> byName = new HashMap<>();
@@ -30,6 +35,13 @@ public final class BoundCommands {
   /** @param sessionCommands the names that have code for sessions */
   public BoundCommands(CommandTable table, Set<String> sessionCommands, Predicate<Feature> supported,
       Supplier<RdbDialect> dialect) {
+    this(table, sessionCommands, supported, dialect, NO_CLOCKS);
+  }
+
+  /** @param clocks of the node, for the deadlines of writes */
+  public BoundCommands(CommandTable table, Set<String> sessionCommands, Predicate<Feature> supported,
+      Supplier<RdbDialect> dialect, MonotonicClocks clocks) {
+    this.clocks = clocks;
     this.dialect = dialect;
     this.table = table;
     this.supported = supported;
@@ -62,7 +74,7 @@ public final class BoundCommands {
     if (session == null && handler == null) throw new IllegalArgumentException("nothing runs the command " + name);
     CommandSpec.Handler code = name.equals("DUMP") ? DumpCommands.inDialect(handler, dialect) : handler;
     BoundCommand route = new BoundCommand(command, name, all.size(), session, guarded(command, code),
-        List.copyOf(subcommands));
+        List.copyOf(subcommands), clocks);
     all.add(route);
     byName.put(route.name, route);
     return route;

@@ -14,7 +14,7 @@ final class LoadingCommands {
       "placement|set", "replay", "replicaof", "retention|drop", "retention|list", "retention|renew",
       "retention|timeline", "rollback",
       "slaveof", "standby|checkpoint", "standby|get", "standby|nodes", "standby|set", "standby|setusers",
-      "standby|users", "standby|writer", "standby|yield");
+      "standby|users", "standby|writer", "standby|yield", "write-deadline");
   /** SQL and the transactions on raw keys need these, and a master's copy does not touch their data. */
   private static final Set<String> SERVE_RAW_KEYS = Set.of("begin", "commit", "lock", "raw.leads", "release",
       "savepoint", "sql.login", "sql.session", "sql.users");

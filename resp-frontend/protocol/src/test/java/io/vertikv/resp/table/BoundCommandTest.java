@@ -30,7 +30,8 @@ class BoundCommandTest {
   private final List<BoundCommand> commands = Stream
       .of(DataCommands.TABLE, TransactionCommands.TABLE, new Scripts(() -> 0).commands())
       .flatMap(List::stream).flatMap(spec -> Stream.concat(Stream.of(spec), spec.subcommands().stream()))
-      .map(spec -> new BoundCommand(spec, spec.name(), 0, null, spec.handler(), List.of())).toList();
+      .map(spec -> new BoundCommand(spec, spec.name(), 0, null, spec.handler(), List.of(), BoundCommands.NO_CLOCKS))
+      .toList();
 
   @ParameterizedTest
   @CsvSource({"multi, SESSION, KEYS", "exec, EXEC, KEYS", "get, READ_OF_KEY, KEYS", "hget, READ_OF_KEY, KEYS",

@@ -10,6 +10,7 @@ import io.vertikv.resp.database.NodeDatabases;
 import io.vertikv.resp.events.KeyspaceEvents;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.shared.RecordAccess;
+import io.vertikv.resp.table.WriteDeadlines;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.fence.IncompleteCopy;
@@ -42,6 +43,7 @@ final class CatalogTransaction {
     boolean follows = session.frontEnd().replication().isFollowing() && !session.isInternal();
     long writer = session.login().writer();
     boolean restores = session.login().restores();
+    long deadline = session.login().writeDeadline();
     int number = session.db();
     new RecordAccess(session.loop(), session.frontLoop()::begin).run(headers, true, tx -> {
       // The transaction's settings are those of the regions that it has read.
@@ -49,6 +51,7 @@ final class CatalogTransaction {
       SharedSettings settings = tx.region().settings();
       if (follows || !WriteFence.admits(tx, writer)) throw Errors.fencedOff(tx);
       if (!restores && IncompleteCopy.isRestoring(settings)) throw Errors.loading(IncompleteCopy.OF_BACKUP);
+      if (deadline != 0) WriteDeadlines.require(session.frontEnd().clocks(), deadline, tx);
       if (settings.number() > databases.settings().number()) databases.learn(settings);
       if (databases.of(settings).stored(number) != db) throw SWAPPED;
       KeyspaceEvents events = session.frontEnd().events();

@@ -67,8 +67,7 @@ public final class SearchCommands {
       int before = IndexCatalog.sizeOf(tx.get(RedisKeys.catalog(args.db())));
       RespReply reply = line.handler().run(tx, args);
       int after = IndexCatalog.sizeOf(tx.get(RedisKeys.catalog(args.db())));
-      boolean ofClient = args.caller() == null || args.isRestricted();
-      if (ofClient && after > before) node.get().room().require(tx, args.db(), after);
+      if (args.isOfClient() && after > before) node.get().room().require(tx, args.db(), after);
       return reply;
     }, null);
   }

@@ -63,7 +63,7 @@ final class NodeFrontEnd implements StoreReplicas.Listener {
     features.forEach(each -> handlers.putAll(each.sessionCommands()));
     FrontPorts frontPorts = FrontPorts.of(ports.version()::supports, routing.room(), routing::routes)
         .withTimelines(timelines).withCounters(routing::storeCounters).withFeeds(routing.changes()::feeds)
-        .withReplicationTime(store.replicationTime()::millis);
+        .withReplicationTime(store.replicationTime()::millis).withClocks(store.monotonicClocks());
     for (NodeFeature feature : features) frontPorts = feature.addPorts(frontPorts);
     frontEnd = FrontEnds.create(config.resp(), new CommandTable(commands), handlers, databases, frontPorts);
     frontEnd.databases().regionFollowed();

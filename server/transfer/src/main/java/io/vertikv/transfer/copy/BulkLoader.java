@@ -63,14 +63,14 @@ public final class BulkLoader implements Closeable {
    */
   public BulkLoader(RespLink.Opener cluster, int connections, int bufferBytesMax, Consumer<String> lost)
       throws IOException {
-    this.link = new ClusterLink(LoadLimits.lifted(cluster));
+    this.link = ClusterLink.forLoad(LoadLimits.lifted(cluster));
     this.lost = lost;
     guards = cluster.token() == null;
     this.bufferBytesMax = bufferBytesMax;
     limits = LoadLimits.of(link);
     long batchBytesMax = Math.min(limits.wordBytesMax(), limits.commandBytesMax());
     for (int i = 0; i < connections; i++)
-      senders.add(new ShareSender(new ClusterLink(LoadLimits.lifted(cluster)), batchBytesMax, this::refuse));
+      senders.add(new ShareSender(ClusterLink.forLoad(LoadLimits.lifted(cluster)), batchBytesMax, this::refuse));
     buffer = new SortBuffer(Math.min(FIRST_BUFFER_BYTES, bufferBytesMax));
   }
 
@@ -240,7 +240,7 @@ public final class BulkLoader implements Closeable {
 
   /** After {@link #finish}: true if a try of unknown outcome may still store its keys again, over later writes. */
   public boolean mayRunLate() {
-    return senders.stream().anyMatch(ShareSender::mayRunLate);
+    return link.mayRunLate() || senders.stream().anyMatch(ShareSender::mayRunLate);
   }
 
   @Override

@@ -19,7 +19,7 @@ import java.util.Set;
 
 /**
  * A connection to a cluster that outlasts failovers: what is refused for the moment, or meets a broken connection, is sent again. So it is only for
- * what may be done twice. The first try may even run after later commands, unless the opener has a {@link WriterToken}. For one thread; an interrupt ends its patience.
+ * what may be done twice. The first try may even run after later commands, unless the opener has a {@link WriterToken} or the link is {@link #forLoad}. For one thread; an interrupt ends its patience.
  */
 public final class ClusterLink implements Closeable {
   /** One try. */
@@ -39,6 +39,8 @@ public final class ClusterLink implements Closeable {
   private final RespLink.Opener opener;
   private final Duration patience;
   private final Set<Integer> databases = new HashSet<>(Set.of(WriteCommand.NO_DATABASE, 0));
+  /** Null: its writes have none. */
+  private final WriteDeadline deadline;
   private RespLink link;
   private int db;
   private boolean mayRunLate;
@@ -47,9 +49,17 @@ public final class ClusterLink implements Closeable {
 
   public ClusterLink(RespLink.Opener opener) { this(opener, PATIENCE); }
 
-  public ClusterLink(RespLink.Opener opener, Duration patience) {
+  public ClusterLink(RespLink.Opener opener, Duration patience) { this(opener, patience, null); }
+
+  private ClusterLink(RespLink.Opener opener, Duration patience, WriteDeadline deadline) {
     this.opener = opener;
     this.patience = patience;
+    this.deadline = deadline;
+  }
+
+  /** For writes that no checkpoint protects. Without a token, a try of unknown outcome returns only after its {@link WriteDeadline}. */
+  public static ClusterLink forLoad(RespLink.Opener opener) {
+    return new ClusterLink(opener, PATIENCE, opener.token() == null ? new WriteDeadline(opener.runtime()) : null);
   }
 
   public CopyRuntime runtime() { return opener.runtime(); }
@@ -180,29 +190,25 @@ public final class ClusterLink implements Closeable {
 
   /** As {@link #once}, but an unknown outcome spends the token. */
   private List<RespReply> onceOrFenced(List<WriteCommand> commands) throws IOException {
+    if (opener.token() == null) return once(commands);
     connect();
     List<RespReply> replies;
     try {
       replies = exchange(commands);
     } catch (IOException broken) {
-      noteUnknownOutcome();
+      opener.token().spend(writer);
       throw broken;
     }
-    if (hasUnknown(replies)) noteUnknownOutcome();
-    if (opener.token() == null || !opener.token().isSpent(writer)) return replies;
+    if (hasUnknown(replies)) opener.token().spend(writer);
+    if (!opener.token().isSpent(writer)) return replies;
     // Another connection may have renewed the token meanwhile, so that the fence has refused these commands.
     return replies.stream()
         .map(reply -> reply.is(ErrorKind.INCOMPLETE_COPY) || reply.is(ErrorKind.READ_ONLY) ? TOKEN_CHANGED : reply)
         .toList();
   }
 
-  private void noteUnknownOutcome() {
-    if (opener.token() == null) mayRunLate = true;
-    else opener.token().spend(writer);
-  }
-
-  /** True once a try of a {@link #pipeline} may still run, because there was no token to shut it out. */
-  boolean mayRunLate() {
+  /** Of a link {@link #forLoad}: true once a try may still run, because it had neither a token nor a deadline. */
+  public boolean mayRunLate() {
     return mayRunLate;
   }
 
@@ -213,7 +219,25 @@ public final class ClusterLink implements Closeable {
   /** Sends them once, whatever comes of them. */
   public List<RespReply> once(List<WriteCommand> commands) throws IOException {
     connect();
-    return exchange(commands);
+    return deadline == null ? exchange(commands) : exchangeBeforeDeadline(commands);
+  }
+
+  private List<RespReply> exchangeBeforeDeadline(List<WriteCommand> commands) throws IOException {
+    while (!deadline.renew(this::exchange)) {
+      close();
+      connect();
+    }
+    long beganNanos = runtime().nanoTime();
+    List<RespReply> replies;
+    try {
+      replies = exchange(commands);
+    } catch (IOException broken) {
+      mayRunLate |= !deadline.awaitEnd();
+      throw broken;
+    }
+    deadline.answered(beganNanos, replies);
+    if (hasUnknown(replies)) mayRunLate |= !deadline.awaitEnd();
+    return replies;
   }
 
   private void connect() throws IOException {
@@ -222,6 +246,7 @@ public final class ClusterLink implements Closeable {
       link = opener.open();
       db = 0;
       writer = WriteFence.CLIENTS;
+      if (deadline != null) deadline.connected();
     }
     if (writer == current) return;
     Refusal
@@ -264,7 +289,9 @@ public final class ClusterLink implements Closeable {
       } catch (IOException failure) {
         boolean stays = failure instanceof Refusal refusal && !refusal.isPassing()
             || failure instanceof ProtocolException || failure instanceof WriterToken.Lost;
-        if (failure instanceof Refusal refusal && refusal.is(ErrorKind.LOCK_TIMEOUT)
+        // One slow try may use up the patience, and the next has a longer deadline.
+        if (failure instanceof Refusal refusal
+            && (refusal.is(ErrorKind.LOCK_TIMEOUT) || refusal.is(ErrorKind.PAST_DEADLINE))
             && runtime().nanoTime() - lockDeadlineNanos < 0)
           deadlineNanos = runtime().nanoTime() + patience.toNanos();
         if (stays || runtime().nanoTime() - deadlineNanos > 0) throw failure;

@@ -45,7 +45,7 @@ public final class KeyMerge implements Closeable {
 
   public KeyMerge(RespLink.Opener cluster, MergeTally tally) throws IOException {
     this.tally = tally;
-    link = new ClusterLink(LoadLimits.lifted(cluster));
+    link = ClusterLink.forLoad(LoadLimits.lifted(cluster));
     parts = new GuardedWrites(link);
     limits = LoadLimits.of(link);
   }
@@ -151,6 +151,7 @@ public final class KeyMerge implements Closeable {
   public void finish() throws IOException {
     endKey();
     flush();
+    if (link.mayRunLate()) tally.mayRunLate();
     tally.finish();
   }
 

@@ -56,6 +56,11 @@ public final class MergeTally {
         : KeyUnits.printable(key) + " of database " + db;
   }
 
+  void mayRunLate() {
+    report.warn("some requests were sent again, because the outcome of their first try is unknown. If a node has "
+        + "stalled, that try may still overwrite later writes to the restored keys");
+  }
+
   void finish() {
     if (kept > 0 && ifExists == IfExists.REPORT)
       report.lost(Report.count(kept) + " keys that exist; see --overwrite, --keep-existing and --add-prefix");

@@ -40,6 +40,9 @@ record FullCopy(MasterShard shard, BulkLoader loader, CommandStream stream, Loss
       sortIn(scratch, loader);
       RdbReader.read(bytes, DataTypes::module, new FullCopy(shard, loader, stream, losses));
       loader.finish();
+      if (loader.mayRunLate())
+        LOG.warn("some keys of the full copy were sent again, because the outcome of their first try is unknown. "
+            + "If a node has stalled, that try may still overwrite later writes to them");
     }
   }
 

@@ -57,7 +57,7 @@ record MasterShard(RedisServer master, BitSet slots) {
 
   /** Removes its keys, functions and indexes from our cluster. */
   void clear(RespLink.Opener cluster) throws IOException {
-    try (ClusterLink link = new ClusterLink(cluster)) {
+    try (ClusterLink link = ClusterLink.forLoad(cluster)) {
       if (bringsDefinitions()) link.call("FUNCTION", "FLUSH");
       if (slots == null) link.call("FLUSHALL");
       else clearSlots(cluster, _ -> true);
@@ -69,7 +69,7 @@ record MasterShard(RedisServer master, BitSet slots) {
    * master's later writes would build.
    */
   void clearSlots(RespLink.Opener cluster, IntPredicate databases) throws IOException {
-    try (ClusterLink link = new ClusterLink(cluster);
+    try (ClusterLink link = ClusterLink.forLoad(cluster);
         LeaseKeeper lease = LeaseKeeper.create(cluster, LeaseKeeper.newName("flush"), LeaseKeeper.SHORT,
             RetentionLease.Kind.SNAPSHOT)) {
       // After a SWAPDB, a database may be stored under any number.

@@ -72,6 +72,7 @@ public final class CannedServer implements RespLink.Opener, Closeable {
   public static CannedServer cluster(long wordBytesMax, long commandBytesMax) {
     return new CannedServer().on("", "+OK").on("SELECT", "-ERR DB index is out of range").on("SELECT 0", "+OK")
         .on("SELECT 1", "+OK").on("ALLOW-LONG-ARGUMENTS", "-ERR unknown command")
+        .on("WRITE-DEADLINE", "-ERR unknown command")
         .on("CONFIG GET proto", List.of("", Long.toString(wordBytesMax)))
         .on("CONFIG GET client", List.of("", Long.toString(commandBytesMax + LoadLimits.REPLAY_BYTES)));
   }

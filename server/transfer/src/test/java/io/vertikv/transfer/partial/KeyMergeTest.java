@@ -45,7 +45,7 @@ class KeyMergeTest {
     if (next != null) return next.answer(request);
     return switch (request.name()) {
       case "CONFIG" -> RespReply.array(RespReply.bulk(request.text(2)), RespReply.bulk("2000000"));
-      case "ALLOW-LONG-ARGUMENTS" -> RespReply.error("NOPERM no");
+      case "ALLOW-LONG-ARGUMENTS", "WRITE-DEADLINE" -> RespReply.error("NOPERM no");
       case "SELECT" -> RespReply.error(ErrorKind.NO_DATABASE.text());
       case "PTTL", "RAW.PTTL" -> RespReply.integer(-2);
       case "EXISTS" -> RespReply.integer(0);

@@ -14,6 +14,7 @@ import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.RedisServer;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -66,6 +67,16 @@ class MasterShardTest {
     assertEquals(List.of("DEL b", "DEL a"), cluster.heard("DEL"));
     assertEquals(List.of(), cluster.heard("FUNCTION"));
     assertEquals(List.of(), cluster.heard("FLUSH"));
+  }
+
+  @Test
+  void aFlushOfUnknownOutcomeIsRepeatedOnlyAfterItsDeadline() throws IOException {
+    CannedServer cluster = CannedServer.cluster(1_000, 10_000).on("WRITE-DEADLINE", "+OK").on("FLUSHALL",
+        "-UNKNOWN perhaps", "+OK");
+    new MasterShard(null, null).clear(cluster);
+    assertEquals(List.of("WRITE-DEADLINE 10000", "FUNCTION FLUSH", "FLUSHALL", "WRITE-DEADLINE 10000", "FLUSHALL"),
+        cluster.heard(""));
+    assertTrue(cluster.runtime().nanoTime() > Duration.ofSeconds(11).toNanos());
   }
 
   private static List<Object> string(int db, String key) {

@@ -37,6 +37,7 @@ class SimulatedCommandsTest {
       "they reach the stores as FT.SEARCH does", names("FT.HYBRID FT.TAGVALS"),
       "only the runs with a second copy send it, and those do not list their commands", names("JOB"),
       "only the copy of WholeCopy gets it, which has no faults", names("RESTORE-PART"),
+      "only loads beside clients send it, and LateWritesTest plays those", names("WRITE-DEADLINE"),
       "no workload has a check for them yet", names("""
           ALLOW-LONG-ARGUMENTS ALLOW-OOM EVALSHA EVALSHA_RO FCALL_RO FT.CURSOR FT._DEFINITIONS LOCK MONITOR PUBSUB
           PUNSUBSCRIBE QUIT RESET SCRIPT SQL.LOGIN SQL.SESSION SQL.USERS SUNSUBSCRIBE UNSUBSCRIBE"""));

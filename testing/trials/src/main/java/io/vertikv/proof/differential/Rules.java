@@ -67,7 +67,8 @@ public final class Rules {
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT,
         "would end the test, or change the server for other clients", "SHUTDOWN",
         "CLIENT|KILL", "CLIENT|PAUSE", "CLIENT|UNPAUSE", "CONFIG|SET", "CONFIG|REWRITE", "CONFIG|STORED",
-        "CONFIG|STORE", "CONFIG|UNSET", "PLACEMENT|SET", "ALLOW-OOM", "ALLOW-LONG-ARGUMENTS", "DEBUG");
+        "CONFIG|STORE", "CONFIG|UNSET", "PLACEMENT|SET", "ALLOW-OOM", "ALLOW-LONG-ARGUMENTS", "WRITE-DEADLINE",
+        "DEBUG");
     rule(rules, CommandScope.NOBODY, ReplyEquivalence.EXACT,
         "long, and of the server's own commands: the scripts compare them",
         "COMMAND",

@@ -204,7 +204,7 @@ final class PrewritePlan {
         boolean atOnce = parts.size() == 1 && Announcement.lastOf(tx.following()) == null && tx.origin() == null;
         Prewrite.Open open = new Prewrite.Open(atOnce, tx.clock().asOf(), part.ranges, tx.clock().deadlineMillis(),
             part.conditions());
-        prewrites.add(Prewrite.of(open, locker, part.key, record, expected));
+        prewrites.add(Prewrite.of(open, locker, part.key, record, expected).before(tx.writeDeadlines()));
         continue;
       }
       Prewrite prewrite = expected.contains(Prewrite.Expected.NOT_READ)
@@ -212,7 +212,7 @@ final class PrewritePlan {
           : new Prewrite(locker, part.closedSince, part.key,
               part.closedSince == 0 ? record : record.restingOnAll(), expected);
       if (!part.delegated.isEmpty()) prewrite.running(part.delegated, home.units());
-      prewrites.add(prewrite.after(predecessors).until(tx.clock().deadlineMillis()));
+      prewrites.add(prewrite.after(predecessors).until(tx.clock().deadlineMillis()).before(tx.writeDeadlines()));
     }
     return prewrites;
   }

@@ -1,8 +1,10 @@
 package io.vertikv.txn.coordinate;
 
+import io.vertikv.txn.LeaderDuties;
 import org.junit.jupiter.params.provider.ValueSource;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.put;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -138,6 +140,30 @@ class ExpiringBatchTest {
     expireBeforePrewrite();
     assertEquals(false, result(block));
     assertEquals(false, findsAlive("a"));
+  }
+
+  @Test
+  void aPrewriteIsRefusedAfterTheDeadlineOfItsConnection() throws IOException {
+    begin(new TestReplicas(folder));
+    long endMillis = loop.wallMillis() + TTL_MILLIS;
+    long deadline = TTL_MILLIS + (long) at("a",
+        new TestOperation(Mode.WRITE, null, tx -> LeaderDuties.of(tx).participant().leaseReading()));
+    Function<String, TestOperation> writing = value -> start(Mode.WRITE, Set.of(), tx -> {
+      if (loop.wallMillis() >= endMillis) return false;
+      tx.execution().orderBefore(deadline);
+      for (String key : List.of("b", "z")) tx.put(bytes(key), bytes(value));
+      return true;
+    }, "b", "z");
+    assertEquals(true, result(writing.apply("in time")));
+    // The first transaction ends, so that the second one has no other reason to run again.
+    loop.elapse(50);
+    TestOperation late = writing.apply("late");
+    regions.delay("Prewrite");
+    assertEquals(true, late.result);
+    loop.elapse(SLOW_MILLIS);
+    regions.deliverDelayed();
+    assertEquals(false, result(late));
+    assertArrayEquals(bytes("in time"), (byte[]) at("z", new TestOperation(Mode.READ, null, tx -> tx.get(bytes("z")))));
   }
 
   @Test

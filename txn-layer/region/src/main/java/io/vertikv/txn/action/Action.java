@@ -60,6 +60,8 @@ public abstract sealed class Action
   static final int PREWRITE_UNTIL = 24;
   /** A reading that also wants the versions of absent units. Those units and the kind of the reading follow. */
   static final int READ_WATCHED = 25;
+  /** The deadlines of the connections whose writes a prewrite has. The kind of the prewrite follows. */
+  static final int PREWRITE_IN_TIME = 26;
 
   /** False: it only reads. */
   public abstract boolean writes();
@@ -108,6 +110,7 @@ public abstract sealed class Action
       case PREWRITE_OPEN -> Prewrite.readOpenFrom(in, List.of(), 0);
       case PREWRITE_BEFORE -> Prewrite.readOpenFrom(in, List.of(), in.u64());
       case PREWRITE_IF -> Prewrite.readOpenFrom(in, ActionCodec.list(in, UnitCondition::readFrom), in.u64());
+      case PREWRITE_IN_TIME -> Prewrite.readInTimeFrom(in, units);
       case PREWRITE_UNTIL -> Prewrite.readUntilFrom(in, units);
       case READ_RANGE -> ReadRange.readFrom(in, units);
       case CHECK_RANGES -> CheckRanges.readFrom(in);

@@ -45,6 +45,7 @@ import java.util.function.Consumer;
  * with a share, before the body: the share
  * with predecessors or requests, before the kind: kind u8 | count varint | record key sized* | requests, as in the record
  * of a batch with a deadline, before all that: kind u8 | deadline u64
+ * with deadlines of connections, first of all: kind u8 | count varint | deadline u64*
  * there:   0 absent, 1 present; only in a blind prewrite, or with conditions: 2 not read; 3 as written by the predecessor whose index stands for commit_ts;
  *          4 absent and watched, with its absent version for commit_ts
  * outcome: verdict u8 | [timestamp u64, if the verdict has the bit 0x80]
@@ -128,6 +129,7 @@ public final class Prewrite extends Action {
   private List<byte[]> predecessors = List.of();
   /** Of a batch; 0: it has none. */
   private long deadlineMillis;
+  private List<Long> writeDeadlines = List.of();
   private Verdict verdict;
   /** The {@link #completed} record, after {@link #checkOnly}. */
   private TransactionRecord checked;
@@ -182,6 +184,12 @@ public final class Prewrite extends Action {
    */
   public Prewrite until(long millis) {
     deadlineMillis = millis;
+    return this;
+  }
+
+  /** Before it is sent. @param deadlines see {@link io.vertikv.txn.Execution#orderBefore} */
+  public Prewrite before(List<Long> deadlines) {
+    writeDeadlines = deadlines;
     return this;
   }
 
@@ -366,6 +374,8 @@ public final class Prewrite extends Action {
   private Verdict check(Tx tx, Participant region) {
     if (open != null && mayBeLate(tx, region)) return Verdict.CHANGED;
     if (deadlineMillis != 0 && tx.nowMillis() >= deadlineMillis) return Verdict.LATE;
+    if (!writeDeadlines.isEmpty() && !writeDeadlines.stream().allMatch(region::isBefore))
+      return open == null ? Verdict.LATE : Verdict.CHANGED;
     if (!isClosed(region) || !region.isFree(record.held()) || !region.isFree(delegated())) return Verdict.CONFLICT;
     if (!areNew(tx, record.effects().requests())) return Verdict.CONFLICT;
     if (!isAsExpected(tx)) return open == null ? Verdict.CONFLICT : Verdict.CHANGED;
@@ -450,6 +460,8 @@ public final class Prewrite extends Action {
 
   @Override
   public void writeTo(ByteWriter out) {
+    if (!writeDeadlines.isEmpty())
+      ActionCodec.list(writeDeadlines, out.u8(PREWRITE_IN_TIME), (deadline, to) -> to.u64(deadline));
     if (deadlineMillis != 0) out.u8(PREWRITE_UNTIL).u64(deadlineMillis);
     if (!predecessors.isEmpty() || !record.effects().requests().isEmpty()) {
       ActionCodec.keys(predecessors, out.u8(PREWRITE_AFTER));
@@ -503,6 +515,14 @@ public final class Prewrite extends Action {
       default -> throw new MalformedBytes("a deadline for a step of kind " + kind);
     };
     return prewrite.until(deadlineMillis);
+  }
+
+  static Prewrite readInTimeFrom(ByteReader in, KeyUnits units) {
+    List<Long> deadlines = ActionCodec.list(in, ByteReader::u64);
+    if (deadlines.isEmpty() || in.remaining() == 0 || in.peek() == PREWRITE_IN_TIME
+        || !(Action.read(in, units) instanceof Prewrite prewrite))
+      throw new MalformedBytes("deadlines without a prewrite");
+    return prewrite.before(deadlines);
   }
 
   static Prewrite readOpenFrom(ByteReader in, List<UnitCondition> conditions, long deadlineMillis) {

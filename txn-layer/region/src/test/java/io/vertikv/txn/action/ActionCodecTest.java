@@ -119,6 +119,19 @@ class ActionCodecTest {
   }
 
   @Test
+  void theDeadlinesOfConnectionsComeBeforeThatOfABatch() {
+    byte[] key = new ByteWriter().u8('k').raw(ID.toByteArray()).toByteArray();
+    Prewrite prewrite = new Prewrite(ID, key, PREPARED, List.of(new Prewrite.Expected(true, 5))).until(9);
+    String plain = HexFormat.of().formatHex(written(prewrite));
+    String deadlines = "1a 02 0000000000000007 0000000000000008";
+    byte[] bytes = hex(deadlines + plain);
+    assertArrayEquals(bytes, written(prewrite.before(List.of(7L, 8L))));
+    assertArrayEquals(bytes, written(read(bytes)));
+    for (String malformed : List.of(deadlines, deadlines + deadlines + plain, "1a 00" + plain))
+      assertThrows(MalformedBytes.class, () -> read(hex(malformed)));
+  }
+
+  @Test
   void theOutcomeOfAPrewriteMayHaveItsTimestamp() {
     Prewrite prewrite = new Prewrite(ID, new byte[]{'k'}, PREPARED, List.of());
     prewrite.readOutcome(new ByteReader(hex("80 0000000000000009")));

@@ -17,6 +17,7 @@ import io.vertikv.redis.replay.ReplayCommand;
 import io.vertikv.redis.replay.RestoreKeysCommand;
 import io.vertikv.redis.replay.RestorePartCommand;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.change.CommitCursor;
 import io.vertikv.resp.change.RegionTask;
@@ -28,6 +29,7 @@ import io.vertikv.resp.session.SessionCommand;
 import io.vertikv.resp.session.operation.TaskRun;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.loop.LoopPromise;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.lease.RetentionLease;
@@ -57,6 +59,9 @@ public final class CopyCommands {
       "ERR the databases must be the reply of SNAPSHOT DATABASES");
   private static final CommandError BAD_NAME = new CommandError(
       "ERR the name of a lease has 1 to " + NAME_BYTES_MAX + " bytes");
+  private static final CommandError BAD_DEADLINE = new CommandError(
+      "ERR the deadline must be 1 to " + MonotonicClocks.HORIZON_MILLIS + " milliseconds away");
+  private static final CommandError DEADLINE_IN_TRANSACTION = new CommandError(ErrorKind.IN_BLOCK.text());
   private static final CommandError BAD_SECONDS = new CommandError(
       "ERR a lease lasts from 1 to " + SECONDS_MAX + " seconds");
   private static final CommandError BAD_TIMESTAMP = new CommandError("ERR a timestamp is a positive integer");
@@ -150,9 +155,14 @@ public final class CopyCommands {
   private static final CommandSpec ALLOW_LONG_ARGUMENTS = admin("ALLOW-LONG-ARGUMENTS", 1).doc(SERVER, SINCE, "O(1)",
       "Lets the connection send arguments as long as a request, until RESET.");
 
+  private static final CommandSpec WRITE_DEADLINE = admin("WRITE-DEADLINE", 2).syntax("milliseconds")
+      .needing(Feature.WRITE_DEADLINES, _ -> true).doc(SERVER, SINCE, "O(1)",
+          "Refuses the connection's writes that would run after this time, until it is sent again or RESET.");
+
   public static final List<CommandSpec> TABLE = Stream
       .concat(WITH_RETENTION.stream(),
-          Stream.of(RESTORE_KEYS, ALLOW_OOM, ALLOW_LONG_ARGUMENTS, PlacementCommands.COMMAND, StandbyCommands.COMMAND,
+          Stream.of(RESTORE_KEYS, ALLOW_OOM, ALLOW_LONG_ARGUMENTS, WRITE_DEADLINE, PlacementCommands.COMMAND,
+              StandbyCommands.COMMAND,
               JobCommands.COMMAND))
       .toList();
 
@@ -169,7 +179,7 @@ public final class CopyCommands {
 
   public static Map<String, SessionCommand> code() {
     Map<String, SessionCommand> code = new HashMap<>(Map.of("ALLOW-OOM", CopyCommands::allowOom,
-        "ALLOW-LONG-ARGUMENTS", CopyCommands::allowLongArguments,
+        "ALLOW-LONG-ARGUMENTS", CopyCommands::allowLongArguments, "WRITE-DEADLINE", CopyCommands::writeDeadline,
         "SNAPSHOT|DATABASES", CopyCommands::databases, "SNAPSHOT|SCAN-KEPT", CopyCommands::scanKept,
         "RETENTION|TIMELINE", CopyCommands::timeline));
     code.putAll(Map.of("RETENTION|CREATE", CopyCommands::create, "RETENTION|RENEW", CopyCommands::renew,
@@ -183,6 +193,14 @@ public final class CopyCommands {
 
   private static RespReply allowLongArguments(Session session, Args args) {
     session.intake().decoder().allowLongArguments(true);
+    return RespReply.OK;
+  }
+
+  private static RespReply writeDeadline(Session session, Args args) {
+    if (session.state().transaction() != null) throw DEADLINE_IN_TRANSACTION;
+    long millis = Parse.atLeastOne(args, 1, BAD_DEADLINE);
+    if (millis > MonotonicClocks.HORIZON_MILLIS) throw BAD_DEADLINE;
+    session.login().writeBefore(session.frontEnd().clocks().reading() + millis);
     return RespReply.OK;
   }
 

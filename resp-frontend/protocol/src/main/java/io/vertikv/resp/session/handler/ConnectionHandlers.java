@@ -122,6 +122,7 @@ public final class ConnectionHandlers {
     session.state().readsStale(0);
     session.state().allowsOom(false);
     session.login().restores(false);
+    session.login().writeBefore(0);
     session.intake().decoder().allowLongArguments(false);
     session.speak(2);
     session.delivery().wish().turnOn();

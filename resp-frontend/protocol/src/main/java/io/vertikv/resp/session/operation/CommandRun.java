@@ -243,6 +243,7 @@ final class CommandRun implements OperationRun, ReplyMeter {
     try {
       if (trail != null) trail.begin();
       route.checkRole(tx, args);
+      route.checkDeadline(tx, args);
       reply = route.publishes
           ? events.publish(tx, args)
           : handler.run(tx, args.boundTo(databases).measuredBy(this).heardBy(trail));

@@ -40,7 +40,7 @@ import java.util.function.Function;
  *       14 page     see {@link PageRun}
  *       16, 17    of version 1.0.0: as 6 for one key, and an operation without effect
  *       20 untouched  an operation of a client with NO-TOUCH, from its version on; inside 12
- *       21 passed   db varint | [0 | client sized | user sized] | count varint | (gap varint | length varint)* | bytes
+ *       21 passed   db varint | [caller, as in a command] | count varint | (gap varint | length varint)* | bytes
  *                   the client's bytes from the name to the last argument; a gap precedes its argument
  *       22 counted  an operation from its version on; inside 20. The outcome of each script ends with the number of its calls
  *       23 audited  an operation, from its version on, whose scripts list their audited calls ({@link ScriptTrail}); inside 22
@@ -48,7 +48,7 @@ import java.util.function.Function;
  *       28 to 31  ticket, 16 bytes | as 6, for one key: the steps of a blocked client that takes turns ({@link WaitRun.Step})
  *       32 of client  client varint | an operation from its version on; inside 12. The client tracks keys
  *       33 flush    from sized | to sized | cuts the region u8 ({@link ShareRun.FlushedPart}) | command, whose db is the stored one
- * command: db varint | [0 | client sized | user sized] | count varint | argument sized*      with a {@link Caller}
+ * command: db varint | [0 | client sized | user sized | [0 | deadline u64]] | count varint | argument sized*      with a {@link Caller}
  * watched: key | stored db varint | commit_ts u64 | flags u8: 1 existed, 2 had expired, 4 since varint follows, 8 followed by its leader
  * key:     db varint | name sized
  * </pre>
@@ -175,9 +175,9 @@ final class OperationCodec {
   private static ByteWriter writeSender(Args args, ByteWriter out) {
     out.varint(args.db());
     Caller caller = args.caller();
-    return caller == null
-        ? out
-        : out.u8(0).sized(caller.client().getBytes(StandardCharsets.UTF_8)).sized(caller.encoded());
+    if (caller == null) return out;
+    out.u8(0).sized(caller.client().getBytes(StandardCharsets.UTF_8)).sized(caller.encoded());
+    return caller.deadline() == 0 ? out : out.u8(0).u64(caller.deadline());
   }
 
   /** The command with its route. Its arguments are not copied. */
@@ -203,6 +203,10 @@ final class OperationCodec {
     int count = in.count();
     Caller caller = count > 0 ? null : new Caller(new String(in.sized(), StandardCharsets.UTF_8), in.sized());
     if (caller != null) count = in.count();
+    if (count == 0) {
+      caller = Caller.withDeadline(caller, in.u64());
+      count = in.count();
+    }
     if (count == 0) throw new MalformedBytes("a command without a name");
     int[] bounds = new int[2 * count];
     return new Args(finder.apply(in, bounds), bounds, count, db).by(caller);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertikv.redis.command.Args;
+import io.vertikv.redis.command.Caller;
 import io.vertikv.redis.command.CommandSpec;
 import io.vertikv.redis.command.CommandTable;
 import io.vertikv.redis.command.Databases;
@@ -256,6 +257,18 @@ class SessionOperationReaderTest {
     ask("SELECT 3", "GET ab");
     assertEquals("0115 03 02 0003 0602 474554 0d0a24320d0a 6162".replace(" ", ""),
         HexFormat.of().formatHex(sent.getFirst()));
+  }
+
+  @Test
+  void aDeadlineFollowsTheCaller() {
+    Args args = Args.of(3, new byte[]{'x'}).by(Caller.withDeadline(Caller.WITHOUT_SQL, 9));
+    ByteWriter out = new ByteWriter();
+    OperationCodec.write(args, out);
+    assertEquals("03 00 00 00 00 0000000000000009 01 0178".replace(" ", ""),
+        HexFormat.of().formatHex(out.toByteArray()));
+    Args read = OperationCodec.args(new ByteReader(out.toByteArray()));
+    assertEquals(9, read.deadline());
+    assertTrue(read.isRestricted());
   }
 
   @Test

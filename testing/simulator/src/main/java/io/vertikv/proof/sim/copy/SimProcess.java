@@ -23,19 +23,24 @@ final class SimProcess implements CopyRuntime {
 
   private final CopyWorld world;
   private final RandomGenerator random;
+  private final int speed;
   private final List<SimThreads.SimThread> threads = new ArrayList<>();
   private final List<SimLink> links = new ArrayList<>();
   private boolean dead;
 
-  SimProcess(CopyWorld world, long seed) {
+  SimProcess(CopyWorld world, long seed) { this(world, seed, SPEED); }
+
+  /** @param speed 1 for a process that waits out a deadline on a node's clock */
+  SimProcess(CopyWorld world, long seed, int speed) {
+    this.speed = speed;
     this.world = world;
     random = new SplittableRandom(seed);
   }
 
-  private static long trueNanos(long millis) { return millis * SimScheduler.MILLI / SPEED; }
+  private long trueNanos(long millis) { return millis * SimScheduler.MILLI / speed; }
 
   @Override
-  public long nanoTime() { return world.time.nowNanos() * SPEED; }
+  public long nanoTime() { return world.time.nowNanos() * speed; }
 
   @Override
   public void pause(long millis) throws InterruptedIOException { await(() -> false, trueNanos(millis)); }

@@ -8,18 +8,24 @@ import io.vertikv.redis.rdb.KeyPart;
 import io.vertikv.redis.rdb.PartBuilder;
 import io.vertikv.redis.rdb.RdbPayload;
 import io.vertikv.redis.rdb.RdbValue;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.BulkLoader;
+import io.vertikv.transfer.copy.ReplyParts;
+import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.partial.KeyMerge;
 import io.vertikv.transfer.partial.MergeTally;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +37,8 @@ class LateWritesTest extends SitesFixture {
   private static final int BUFFER_BYTES = 1 << 10;
   private static final String FIRST_PART = "RESTORE-PART large NEW";
   private static final String END_OF_REPLAY = "REPLAY restore-\\S+ \\S+ $";
+
+  private final SimProcess punctual = new SimProcess(world, 2, 1);
 
   private Site source() throws IOException {
     Site source = site("source");
@@ -99,13 +107,21 @@ class LateWritesTest extends SitesFixture {
         RdbPayload.encode(new RdbValue.ListOf(List.of(new byte[BUFFER_BYTES / 2]))));
   }
 
+  /** As below cluster version 40. */
+  private RespLink.Opener withoutDeadlines(Site site) {
+    InterceptedCluster older = new InterceptedCluster(threads, tool.to(site));
+    older.refuse("WRITE-DEADLINE", ErrorKind.UNKNOWN_TO_SOME.text());
+    return older;
+  }
+
   /** With the small buffer, a first part is the only command on its key there, like a key of one part. */
   @ParameterizedTest
   @CsvSource({"1, false", "1, true", "100, false"})
   void anImportShutsOutAnEarlierTryOfAFirstPart(int buffers, boolean sorts, @TempDir Path folder) throws IOException {
     Site target = site("target");
     LateRequest late = new LateRequest("(?s)RESTORE-.*large", "never");
-    try (BulkLoader loader = new BulkLoader(late.around(tool.to(target)), 2, buffers * BUFFER_BYTES, report::lost)) {
+    try (BulkLoader loader = new BulkLoader(late.around(withoutDeadlines(target)), 2, buffers * BUFFER_BYTES,
+        report::lost)) {
       if (sorts) loader.sortIn(folder, _ -> {}, failure -> report.lost(failure.toString()));
       for (String key : List.of("large", "other"))
         for (int i = 0; i < 3; i++) loader.add(part(key, i).toCommand());
@@ -115,6 +131,106 @@ class LateWritesTest extends SitesFixture {
     late.deliver();
     for (String key : List.of("large", "other")) assertEquals(RespReply.integer(3), call(target, "LLEN " + key));
     assertEquals(RespReply.integer(1), call(target, "LLEN last"));
+    assertEquals("", said());
+  }
+
+  /** Each of three nodes gets a turn, so that the writes also go from one node to another. */
+  @Test
+  void noNodeRunsAWriteAfterItsConnectionsDeadline() throws IOException {
+    Site target = serving(new Site(world, "target", false, Set.of()));
+    List<List<String>> writes = Stream
+        .of("SET k old", "MSET k old other old", "FLUSHALL", "FUNCTION FLUSH", "EVAL redis.call('DEL','k') 0")
+        .map(line -> List.of(line.split(" ", -1))).toList();
+    // The stores learn each other's clocks.
+    world.pass(1_000);
+    for (SiteNode node : target.running()) {
+      try (RespLink client = tool.inside(node).open()) {
+        client.call("WRITE-DEADLINE", 1_000);
+        for (List<String> write : writes) client.call(write);
+        world.pass(1_000);
+        call(target, "SET k new");
+        for (List<String> write : writes) assertRefused("deadline", () -> client.call(write));
+        assertEquals("new", text(target, "GET k"));
+      }
+    }
+  }
+
+  @Test
+  void aDeadlineStopsOnlyWritesAndEndsWithReset() throws IOException {
+    try (RespLink client = tool.to(site("target")).open()) {
+      client.call("WRITE-DEADLINE", 1_000);
+      client.call("SET", "k", "v");
+      client.call("BEGIN");
+      assertRefused("inside a transaction", () -> client.call("WRITE-DEADLINE", 1_000));
+      client.call("SET", "k", "late");
+      world.pass(1_000);
+      assertRefused("CONFLICT", () -> client.call("COMMIT"));
+      assertRefused("deadline", () -> client.call("DEL", "k"));
+      assertEquals("v", ReplyParts.text(client.call("GET", "k")));
+      client.call("RESET");
+      assertEquals(RespReply.integer(1), client.call("DEL", "k"));
+    }
+  }
+
+  @Test
+  void aDeadlineLeavesTheRulesOfAUserInForce() throws IOException {
+    Site target = site("target");
+    call(target, "ACL SETUSER ann on nopass ~a* +@all");
+    try (RespLink client = tool.to(target).open()) {
+      client.call("WRITE-DEADLINE", 1_000);
+      client.call("EVAL", "redis.call('SET', 'b', 'v')", 0);
+      client.call("AUTH", "ann", "any");
+      assertRefused("ermission", () -> client.call("EVAL", "redis.call('SET', 'b', 'v')", 0));
+    }
+  }
+
+  @Test
+  void anImportsBatchDoesNotUndoALaterWrite() throws IOException {
+    Site target = site("target");
+    LateRequest late = new LateRequest("RESTORE-KEYS", "never");
+    try (BulkLoader loader = new BulkLoader(late.around(punctual.to(target)), 1, BUFFER_BYTES, report::lost)) {
+      loader.addString(0, new byte[]{'k'}, new byte[]{'1'}, 0);
+      loader.finish();
+      assertEquals(RespReply.integer(2), call(target, "INCR k"));
+      late.deliver();
+      assertEquals("2", text(target, "GET k"));
+      assertFalse(loader.mayRunLate());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FUNCTION LOAD, FUNCTION FLUSH, FUNCTION LIST", "FT.CREATE, FT.DROPINDEX i, FT._LIST"})
+  void anImportsDefinitionDoesNotComeBack(String request, String removal, String listing) throws IOException {
+    Site target = site("target");
+    LateRequest late = new LateRequest(request, "never");
+    try (BulkLoader loader = new BulkLoader(late.around(punctual.to(target)), 1, BUFFER_BYTES, report::lost)) {
+      loader.add(request.equals("FT.CREATE")
+          ? WriteCommand.of(0, "FT.CREATE", "i", "SCHEMA", "f", "TAG")
+          : WriteCommand.of(WriteCommand.NO_DATABASE, "FUNCTION", "LOAD", "REPLACE",
+              "#!lua name=l\nredis.register_function('f', function() return 1 end)"));
+      loader.finish();
+    }
+    assertEquals(1, ReplyParts.items(call(target, listing)).size());
+    call(target, removal);
+    late.deliver();
+    assertEquals(List.of(), ReplyParts.items(call(target, listing)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"RESTORE, OVERWRITE", "RESTORE, KEEP", "RAW.SET, OVERWRITE", "RAW.CAS, KEEP"})
+  void aRestoreOfSingleKeysDoesNotUndoALaterDeletion(String request, MergeTally.IfExists ifExists) throws IOException {
+    Site target = site("target");
+    LateRequest late = new LateRequest(request + " k", "never");
+    String space = request.equals("RESTORE") ? "" : "RAW.";
+    try (KeyMerge merge = new KeyMerge(late.around(punctual.to(target)), new MergeTally(ifExists, report))) {
+      if (space.isEmpty()) merge.add(part("k", 0));
+      else merge.addRaw(new byte[]{'k'}, WriteCommand.of(WriteCommand.NO_DATABASE, "RAW.SET", "k", "v"));
+      merge.finish();
+    }
+    assertEquals(RespReply.integer(-1), call(target, space + "PTTL k"));
+    call(target, space + "DEL k");
+    late.deliver();
+    assertEquals(RespReply.integer(-2), call(target, space + "PTTL k"));
     assertEquals("", said());
   }
 
@@ -137,7 +253,7 @@ class LateWritesTest extends SitesFixture {
     Site target = site("target");
     boolean isFirst = offset.equals("NEW");
     LateRequest late = new LateRequest("RESTORE-PART \\S+ " + offset, isFirst ? "RENAME" : "never");
-    try (KeyMerge merge = new KeyMerge(late.around(tool.to(target)),
+    try (KeyMerge merge = new KeyMerge(late.around(withoutDeadlines(target)),
         new MergeTally(MergeTally.IfExists.OVERWRITE, report))) {
       for (int i = 0; i < 3; i++)
         merge.add(new KeyPart(0, new byte[]{'k'}, i == 0 ? KeyPart.NEW : i, 0,
@@ -147,6 +263,7 @@ class LateWritesTest extends SitesFixture {
     if (!isFirst) late.deliver();
     assertTrue(late.isDelivered());
     assertEquals(RespReply.integer(3), call(target, "SCARD k"));
+    assertSaid("may still overwrite later writes");
     assertEquals(RespReply.EMPTY_ARRAY, call(target, "KEYS " + KeyPart.DRAFT_PREFIX + "*"));
   }
 

@@ -26,6 +26,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * What an operation sees that runs over several regions: the units that were read for it from their leaders. What it misses it
@@ -70,6 +71,7 @@ public final class GatheredTx extends BufferedTx {
 
   private Predicate<byte[]> delegable = _ -> false;
   private List<DelegatedCommand> delegated = List.of();
+  private List<Long> writeDeadlines = List.of();
 
   /** @param nowMillis by the clock here; those of the regions may be ahead */
   public GatheredTx(KeyUnits units, SharedSettings settings, long nowMillis, long seed, ClusterVersion version) {
@@ -201,6 +203,17 @@ public final class GatheredTx extends BufferedTx {
   @Override
   public void ignoreTtls(boolean on) { access.ignoreTtls(on); }
 
+  @Override
+  public void orderBefore(long deadline) {
+    if (!writeDeadlines.contains(deadline))
+      writeDeadlines = Stream.concat(writeDeadlines.stream(), Stream.of(deadline)).toList();
+  }
+
+  /** Of {@link #orderBefore}. That of a run that was undone stays, which can only cost an attempt. */
+  public List<Long> writeDeadlines() {
+    return writeDeadlines;
+  }
+
   /** After the outcome. */
   public void forgetWrites() {
     clear();
@@ -212,6 +225,7 @@ public final class GatheredTx extends BufferedTx {
   public void begin() {
     forgetWrites();
     writtenBytes = 0;
+    writeDeadlines = List.of();
     resetCounters.clear();
     staged.clear();
     if (overview != null) overview.begin();

@@ -1,0 +1,99 @@
+package io.vertikv.transfer.copy;
+
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.store.health.MonotonicClocks;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The deadline of the writes of one {@link ClusterLink} (WRITE-DEADLINE). The cluster refuses a write that would run after it, so a try of unknown
+ * outcome is harmless once the link has waited so long. The node counts from its own answer, so only the rates of clocks matter. For one thread.
+ *
+ * <p>Tries may keep missing the deadline, because the network is slow, or a leader does not know the clock of the link's node. The deadline then
+ * doubles. Beyond the longest one the link writes without any, which is better than not at all.
+ */
+final class WriteDeadline {
+  /** One round trip on the link's connection. */
+  @FunctionalInterface
+  interface Exchange {
+    List<RespReply> run(List<WriteCommand> commands) throws IOException;
+  }
+
+  private static final long MILLIS_MIN = 10_000;
+  private static final long RENEWAL_MILLIS = 1_000;
+  /** After so long without a miss the deadline is short again. */
+  private static final long RECOVERY_MILLIS = 300_000;
+  /** The node's clock may be 10 % slower than ours, so we wait longer by this part. */
+  private static final int DRIFT_PART = 8;
+
+  private final CopyRuntime runtime;
+  private long wantedMillis = MILLIS_MIN;
+  /** The length of the connection's deadline; 0: it has none. */
+  private long grantedMillis;
+  /** When the last answer to WRITE-DEADLINE came. */
+  private long answeredNanos;
+  private boolean hasAsked;
+  /** The node is too old, or the user lacks the permission. */
+  private boolean isDenied;
+  private boolean isMissing;
+  /** When the first of the tries began that have missed the deadline in a row. */
+  private long missingSinceNanos;
+
+  WriteDeadline(CopyRuntime runtime) { this.runtime = runtime; }
+
+  void connected() {
+    grantedMillis = 0;
+    hasAsked = false;
+    isDenied = false;
+  }
+
+  /** Before each try, when no reply is outstanding. False: the connection has a deadline that cannot be renewed, and must be replaced. */
+  boolean renew(Exchange connection) throws IOException {
+    if (!isMissing && millisSince(missingSinceNanos) > RECOVERY_MILLIS) wantedMillis = MILLIS_MIN;
+    if (isDenied || wantedMillis > MonotonicClocks.HORIZON_MILLIS) return grantedMillis == 0;
+    if (hasAsked && millisSince(answeredNanos) < RENEWAL_MILLIS) return true;
+    RespReply reply = connection
+        .run(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, "WRITE-DEADLINE", wantedMillis))).getFirst();
+    if (Refusal.isPassing(reply)) Refusal.unless(reply);
+    hasAsked = true;
+    answeredNanos = runtime.nanoTime();
+    if (reply instanceof RespReply.Failure) {
+      // The cluster version may rise.
+      isDenied = !reply.is(ErrorKind.UNKNOWN_TO_SOME);
+      return grantedMillis == 0;
+    }
+    grantedMillis = wantedMillis;
+    return true;
+  }
+
+  /** After each try that has its replies. */
+  void answered(long beganNanos, List<RespReply> replies) {
+    boolean missed = hasMiss(replies);
+    if (missed && !isMissing) missingSinceNanos = beganNanos;
+    isMissing = missed;
+    if (missed && millisSince(missingSinceNanos) > wantedMillis / 2) wantedMillis = 2 * wantedMillis;
+  }
+
+  /** A block has the refusal among its replies. */
+  private static boolean hasMiss(List<RespReply> replies) {
+    for (RespReply reply : replies)
+      if (reply.is(ErrorKind.PAST_DEADLINE) || reply.is(ErrorKind.PARTLY_PAST_DEADLINE)
+          || reply instanceof RespReply.Array(List<RespReply> items) && hasMiss(items))
+        return true;
+    return false;
+  }
+
+  /** Returns when no try so far can run any more. False: it has not waited, because the connection had no deadline. */
+  boolean awaitEnd() throws InterruptedIOException {
+    if (grantedMillis == 0) return false;
+    long leftMillis = grantedMillis + grantedMillis / DRIFT_PART - millisSince(answeredNanos);
+    if (leftMillis > 0) runtime.pause(leftMillis);
+    return true;
+  }
+
+  private long millisSince(long nanos) { return TimeUnit.NANOSECONDS.toMillis(runtime.nanoTime() - nanos); }
+}

@@ -1,0 +1,127 @@
+package io.vertikv.transfer.copy;
+
+import static io.vertikv.transfer.copy.CannedServer.HANG_UP;
+import static io.vertikv.transfer.copy.CannedServer.assertFails;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The sender's side of WRITE-DEADLINE, in virtual time. */
+class WriteDeadlineTest {
+  private static final String UNKNOWN = "-UNKNOWN perhaps";
+  private static final RespReply MISSED = RespReply.error(ErrorKind.PAST_DEADLINE.text());
+
+  private long writeMillis;
+  private final CannedServer node = new CannedServer(_ -> write()).on("WRITE-DEADLINE", "+OK");
+  private final ClusterLink link = ClusterLink.forLoad(node);
+
+  /** Takes {@link #writeMillis}, and is refused if the request before it has set a shorter deadline. */
+  private RespReply write() throws IOException {
+    List<String> heard = node.heard("");
+    String before = heard.get(heard.size() - 2);
+    node.runtime().pause(writeMillis);
+    return before.startsWith("WRITE-DEADLINE") && Long.parseLong(before.split(" ", -1)[1]) < writeMillis
+        ? MISSED
+        : RespReply.OK;
+  }
+
+  private long millis() { return Duration.ofNanos(node.runtime().nanoTime()).toMillis(); }
+
+  private List<String> deadlines() {
+    return node.heard("WRITE-DEADLINE").stream().map(line -> line.split(" ", -1)[1]).toList();
+  }
+
+  @Test
+  void aDeadlineIsRenewedOnlyAfterASecond() throws IOException {
+    link.call("SET");
+    link.call("SET");
+    node.runtime().pause(1_000);
+    link.call("SET");
+    assertEquals(List.of("WRITE-DEADLINE 10000", "SET", "SET", "WRITE-DEADLINE 10000", "SET"), node.heard(""));
+  }
+
+  @Test
+  void aTryOfUnknownOutcomeEndsOnlyAfterItsDeadline() throws IOException {
+    node.on("SET", UNKNOWN, HANG_UP);
+    List<WriteCommand> set = List.of(WriteCommand.of(0, "SET"));
+    link.once(set);
+    assertEquals(11_250, millis());
+    assertFails("", () -> link.once(set));
+    assertEquals(22_500, millis());
+    assertFalse(link.mayRunLate());
+  }
+
+  @Test
+  void aRefusalNeedsNoWait() throws IOException {
+    node.on("SET", "-TRYAGAIN later", "+OK");
+    link.call("SET");
+    assertTrue(millis() < 1_000);
+  }
+
+  @Test
+  void anOlderClusterIsAskedAgainAndItsTriesMayRunLate() throws IOException {
+    node.on("WRITE-DEADLINE", "-" + ErrorKind.UNKNOWN_TO_SOME.text(), "+OK").on("SET", UNKNOWN, "+OK");
+    link.call("SET");
+    assertTrue(millis() < 1_000);
+    assertTrue(link.mayRunLate());
+    node.runtime().pause(1_000);
+    link.call("SET");
+    assertEquals(2, deadlines().size());
+  }
+
+  @Test
+  void aConnectionIsReplacedIfItsDeadlineCannotBeRenewed() throws IOException {
+    node.on("WRITE-DEADLINE", "+OK", "-NOPERM no");
+    for (int i = 0; i < 3; i++) {
+      link.call("SET");
+      node.runtime().pause(1_000);
+    }
+    // The new connection asks once.
+    assertEquals(3, deadlines().size());
+  }
+
+  @Test
+  void slowTriesGetALongerDeadlineForAWhile() throws IOException {
+    writeMillis = 15_000;
+    link.call("SET");
+    link.call("SET");
+    node.runtime().pause(300_000);
+    writeMillis = 0;
+    link.call("SET");
+    assertEquals(List.of("10000", "20000", "20000", "10000"), deadlines());
+  }
+
+  @Test
+  void aFlushThatEndsHalfDoneGetsALongerDeadline() throws IOException {
+    node.answering("FLUSHALL", _ -> deadlines().contains("20000")
+        ? "+OK"
+        : "-UNKNOWN It was done in some regions before it failed: " + ErrorKind.PAST_DEADLINE.text());
+    link.call("FLUSHALL");
+    assertEquals(List.of("10000", "10000", "20000"), deadlines());
+  }
+
+  @Test
+  void aTryThatOutlastsEveryDeadlineIsSentWithoutOne() throws IOException {
+    writeMillis = 130_000;
+    assertEquals(RespReply.OK, link.call("SET"));
+    assertEquals(List.of("10000", "20000", "40000"), deadlines());
+  }
+
+  @Test
+  void aLinkWhoseClockNoLeaderKnowsGivesUpItsDeadline() throws IOException {
+    node.answering("SET", _ -> millis() < 25_000 ? MISSED : "+OK");
+    link.call("SET");
+    assertEquals(List.of("10000", "20000", "40000"), deadlines().stream().distinct().toList());
+    node.on("SET", UNKNOWN, "+OK");
+    link.call("SET");
+    assertTrue(link.mayRunLate());
+  }
+}
