@@ -243,11 +243,16 @@ public final class BulkLoader implements Closeable {
     return link.mayRunLate() || senders.stream().anyMatch(ShareSender::mayRunLate);
   }
 
+  /** Without a token nothing shuts out the shares under way, so it waits for them, unless this thread is interrupted. */
   @Override
   public void close() throws IOException {
-    sending.forEach(CopyJob::interrupt);
-    senders.forEach(ShareSender::close);
-    link.close();
-    if (sortFile != null) sortFile.close();
+    try {
+      if (guards) for (CopyJob share : sending) share.join();
+    } finally {
+      sending.forEach(CopyJob::interrupt);
+      senders.forEach(ShareSender::close);
+      link.close();
+      if (sortFile != null) sortFile.close();
+    }
   }
 }

@@ -198,6 +198,20 @@ class LateWritesTest extends SitesFixture {
     }
   }
 
+  /** As when a master's connection breaks during its full copy, and the next copy follows. */
+  @Test
+  void anAbandonedLoadLeavesNoTryThatMayStillRun() throws IOException {
+    Site target = site("target");
+    LateRequest late = new LateRequest("RESTORE-KEYS", "never");
+    try (BulkLoader loader = new BulkLoader(late.around(punctual.to(target)), 1, BUFFER_BYTES, report::lost)) {
+      for (byte key = 'a'; key <= 'c'; key++) loader.addString(0, new byte[]{key}, new byte[BUFFER_BYTES / 3], 0);
+      world.pass(100);
+    }
+    call(target, "FLUSHALL");
+    late.deliver();
+    assertEquals(RespReply.integer(0), call(target, "EXISTS a"));
+  }
+
   @ParameterizedTest
   @CsvSource({"FUNCTION LOAD, FUNCTION FLUSH, FUNCTION LIST", "FT.CREATE, FT.DROPINDEX i, FT._LIST"})
   void anImportsDefinitionDoesNotComeBack(String request, String removal, String listing) throws IOException {
