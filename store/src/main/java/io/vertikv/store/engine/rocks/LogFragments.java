@@ -3,12 +3,16 @@ package io.vertikv.store.engine.rocks;
 import static io.vertikv.store.engine.rocks.RocksManifest.BLOCK_BYTES;
 import static io.vertikv.store.engine.rocks.RocksManifest.HEADER_BYTES;
 
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.engine.EngineFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
@@ -55,6 +59,20 @@ final class LogFragments {
   /** The sound fragments that begin a record between two positions. Every byte is tried, since a lost header hides the next one. */
   IntStream recordsBetween(int from, int to) {
     return IntStream.range(from, Math.min(to, size() - TYPE_OFFSET)).filter(at -> beginsRecord(at) && isSound(at));
+  }
+
+  /** The payloads of the records that lie wholly before the first unsound fragment. */
+  List<ByteBuffer> soundRecords() {
+    List<ByteBuffer> records = new ArrayList<>();
+    ByteWriter record = null;
+    for (int at = 0; isSound(at); at = next(at)) {
+      if (beginsRecord(at)) record = new ByteWriter();
+      // The bytes may begin within a record.
+      if (record == null) continue;
+      record.raw(Arrays.copyOfRange(bytes.array(), at + HEADER_BYTES, end(at)));
+      if (endsRecord(at)) records.add(ByteBuffer.wrap(record.toByteArray()));
+    }
+    return records;
   }
 
   boolean beginsRecord(int at) { return type(at) == RocksManifest.WHOLE || type(at) == RocksManifest.FIRST; }

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each write is synced before the next begins, and before RocksDB acts on it. It may have several edits, such as one for each family
  * of a flush. RocksDB stamps each edit with its next file number, which seldom changes within one write. So a hole counts as damage if
- * two numbers follow it, if more follows it than a write has, or if it lies below the {@link ManifestMark}. Other zeroed sectors cannot
- * be told from a power cut.
+ * two numbers follow it, if more follows it than a write has, if it lies below the {@link ManifestMark}, or if RocksDB has deleted a log
+ * that only a lost edit can have released. Other zeroed sectors cannot be told from a power cut.
  */
 final class ManifestEnd {
   private static final Logger LOG = LoggerFactory.getLogger(ManifestEnd.class);
@@ -36,6 +36,9 @@ final class ManifestEnd {
   private static final int LOG_NUMBER_TAG = 2;
   private static final int NEXT_FILE_TAG = 3;
   private static final int PREVIOUS_LOG_TAG = 9;
+  private static final int OLDEST_LOG_TAG = 10;
+  private static final int LAST_FAMILY_TAG = 203;
+  private static final String PREFIX = "MANIFEST-";
 
   private ManifestEnd() {}
 
@@ -46,7 +49,8 @@ final class ManifestEnd {
       // Opening the database creates these files, or says what is wrong with them.
       if (!Files.isRegularFile(current)) return;
       String name = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
-      if (name.matches("MANIFEST-[0-9]+") && Files.isRegularFile(folder.resolve(name))) check(folder.resolve(name));
+      if (name.matches(PREFIX + "[0-9]{1,18}") && Files.isRegularFile(folder.resolve(name)))
+        check(folder.resolve(name));
     } catch (IOException failure) {
       throw new EngineFailure(EngineFailure.Kind.IO,
           "checking the MANIFEST in " + folder + " failed: " + failure.getMessage(),
@@ -67,6 +71,7 @@ final class ManifestEnd {
       file.seek(from);
       file.readFully(bytes);
       LogFragments edits = new LogFragments(bytes);
+      requireLogs(manifest, edits, from == 0);
       int unsound = edits.firstUnsound();
       if (unsound + HEADER_BYTES > edits.size()) return;
       if (from + unsound < synced.getAsLong() || !isTornFrom(edits, unsound)) {
@@ -83,21 +88,38 @@ final class ManifestEnd {
     }
   }
 
+  /**
+   * The last edit of a flush names the oldest log that is still needed, and RocksDB deletes the older ones once that edit is synced. If a
+   * needed log is gone, a synced flush is lost, and with it the durable batches of that log.
+   */
+  private static void requireLogs(Path manifest, LogFragments edits, boolean areAll) {
+    OptionalLong named = edits.soundRecords().stream().flatMapToLong(edit -> field(edit, OLDEST_LOG_TAG)).max();
+    if (named.isEmpty() && !areAll) return;
+    // A start names a number that no log has. It makes its log before its MANIFEST, and all files share one counter.
+    long needed = Math.max(named.orElse(0), Long.parseLong(manifest.getFileName().toString().replace(PREFIX, "")));
+    long oldest = RocksLog.oldestNumber(manifest.getParent()).orElse(0);
+    if (oldest > needed) {
+      throw new EngineFailure(EngineFailure.Kind.CORRUPTION,
+          manifest + " has lost a synced flush, after which the logs before number " + oldest + " were deleted", null);
+    }
+  }
+
   private static boolean isTornFrom(LogFragments edits, int unsound) {
     if (edits.size() - unsound > DROPPED_BYTES_MAX || !(edits.lacksHeader(unsound) || edits.lacksPayload(unsound)))
       return false;
     return edits.recordsBetween(unsound, edits.size()).mapToObj(edits::payload)
-        .flatMapToLong(ManifestEnd::nextFileNumber)
+        .flatMapToLong(edit -> field(edit, NEXT_FILE_TAG))
         .distinct().count() <= 1;
   }
 
-  /** Empty if the edit has none, or the end of a block divides it. Only the numbers of two logs come before it. */
-  private static LongStream nextFileNumber(ByteBuffer edit) {
+  /** One of the numbers with which an edit begins. Empty if the edit lacks it, or the bytes end before. */
+  private static LongStream field(ByteBuffer edit, int wantedTag) {
     while (true) {
       long tag = varint(edit);
       long value = varint(edit);
-      if (tag == NEXT_FILE_TAG && value >= 0) return LongStream.of(value);
-      if (tag != LOG_NUMBER_TAG && tag != PREVIOUS_LOG_TAG) return LongStream.empty();
+      if (tag == wantedTag && value >= 0) return LongStream.of(value);
+      if (tag != LOG_NUMBER_TAG && tag != PREVIOUS_LOG_TAG && tag != NEXT_FILE_TAG && tag != LAST_FAMILY_TAG)
+        return LongStream.empty();
     }
   }
 

@@ -7,6 +7,8 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
 import org.rocksdb.WALRecoveryMode;
 
 /**
@@ -29,12 +31,8 @@ final class RocksLog {
 
   /** Reads the logs of a closed database. Throws an {@link EngineFailure} of kind CORRUPTION if one is damaged. */
   static WALRecoveryMode recoveryMode(Path folder) {
-    File[] files = folder.toFile().listFiles((_, name) -> name.matches("[0-9]+\\.log"));
-    // Opening the database creates the folder, or says what is wrong with it.
-    if (files == null) return WALRecoveryMode.TolerateCorruptedTailRecords;
-    Arrays.sort(files, Comparator.comparing((File file) -> file.getName().length()).thenComparing(File::getName));
     boolean blank = false;
-    for (File file : files) {
+    for (File file : files(folder)) {
       LogFragments log = LogFragments.read(file.toPath());
       int unsound = log.firstUnsound();
       if (!isTornFrom(log, unsound))
@@ -46,6 +44,21 @@ final class RocksLog {
     }
     return blank ? WALRecoveryMode.PointInTimeRecovery : WALRecoveryMode.TolerateCorruptedTailRecords;
   }
+
+  /** Empty if the folder has no log. */
+  static OptionalLong oldestNumber(Path folder) {
+    return files(folder).stream().mapToLong(RocksLog::number).min();
+  }
+
+  /** The oldest first. */
+  private static List<File> files(Path folder) {
+    File[] files = folder.toFile().listFiles((_, name) -> name.matches("[0-9]{1,18}\\.log"));
+    // Opening the database creates the folder, or says what is wrong with it.
+    if (files == null) return List.of();
+    return Arrays.stream(files).sorted(Comparator.comparingLong(RocksLog::number)).toList();
+  }
+
+  private static long number(File log) { return Long.parseLong(log.getName().replace(".log", "")); }
 
   /** Whether the rest of the log can be the remains of one record. That record has one fragment in each block. */
   private static boolean isTornFrom(LogFragments log, int unsound) {

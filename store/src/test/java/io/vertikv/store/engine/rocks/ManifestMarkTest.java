@@ -13,10 +13,13 @@ import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.file.AtomicFiles;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -69,6 +72,50 @@ class ManifestMarkTest {
       }
     }
     assertDamageIsRefusedFrom(before);
+  }
+
+  /** RocksDB has deleted the log of the durable batch, so a start without the flush would lose that batch. */
+  @Test
+  void damageAboveTheMarkIsRefusedIfTheFlushHasTakenADurableBatchOutOfTheLog() throws IOException {
+    assertDamageIsRefusedFrom(flushDurableBatchesAboveTheMark(new HashMap<>()));
+  }
+
+  @Test
+  void aPowerCutInAFlushLeavesItsDurableBatchInTheLog() throws IOException {
+    Map<Path, byte[]> logs = new HashMap<>();
+    int flushBegins = flushDurableBatchesAboveTheMark(logs);
+    for (Map.Entry<Path, byte[]> log : logs.entrySet()) Files.write(log.getKey(), log.getValue());
+    byte[] torn = Files.readAllBytes(manifest());
+    Arrays.fill(torn, (flushBegins / SECTOR + 2) * SECTOR, torn.length, (byte) 0);
+    Files.write(manifest(), torn);
+    try (RocksEngine engine = open()) {
+      assertArrayEquals(key(2), engine.get(Family.META, key(2), ReadTier.DISK));
+    }
+  }
+
+  /**
+   * Returns where the last flush begins in the MANIFEST.
+   *
+   * @param logs gets RocksDB's logs as they were before that flush
+   */
+  private int flushDurableBatchesAboveTheMark(Map<Path, byte[]> logs) throws IOException {
+    int flushBegins;
+    byte[] mark;
+    try (RocksEngine engine = open()) {
+      mark = Files.readAllBytes(folder.resolve("SYNCED"));
+      engine.writeDurably(new EngineBatch().put(Family.META, key(1), key(1)));
+      engine.flush();
+      engine.awaitCompactions();
+      engine.writeDurably(new EngineBatch().put(Family.META, key(2), key(2)));
+      writeToAllFamilies(engine);
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.log")) {
+        for (Path file : files) logs.put(file, Files.readAllBytes(file));
+      }
+      flushBegins = (int) Files.size(manifest());
+      engine.flush();
+    }
+    Files.write(folder.resolve("SYNCED"), mark);
+    return flushBegins;
   }
 
   /** A look at the missing file CURRENT would fail, and so remove the mark. */
