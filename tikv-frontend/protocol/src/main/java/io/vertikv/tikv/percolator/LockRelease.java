@@ -37,6 +37,7 @@ final class LockRelease implements RegionCall {
   static final int PESSIMISTIC_FOR_UPDATE_TS = 3;
   static final int PESSIMISTIC_KEYS = 4;
   private static final int KEYS = 3;
+  private static final int COMMIT_VERSION = 4;
   private static final int IS_TXN_FILE = 100;
   private static final int PART_KEYS_MAX = 4096;
 
@@ -58,13 +59,22 @@ final class LockRelease implements RegionCall {
     if (request.flag(IS_TXN_FILE)) throw CallEnded.unsupported("is_txn_file");
   }
 
+  /** For {@link ClientTimestamps#checking}. An async commit may be at one more than an issued timestamp. */
+  static long latestTsOfCommit(ProtoMessage request) {
+    return ClientTimestamps.ofRead(request, COMMIT_VERSION) - 1;
+  }
+
   static RegionCall commit(ProtoMessage request) {
     long startTs = ClientTimestamps.start(request, START_VERSION);
-    long commitTs = ClientTimestamps.after(startTs, request.number(4), "commit");
+    long commitTs = ClientTimestamps.after(startTs, request.number(COMMIT_VERSION), "commit");
+    boolean isInFuture = ClientTimestamps.isInFuture(request, COMMIT_VERSION);
     return new LockRelease(request, KEYS, (tx, key) -> {
       KeyLock own = key.lockOf(startTs);
       if (own != null) {
         if (commitTs < own.minCommitTs()) throw KeyErrors.end(KeyErrors.commitTsExpired(key, commitTs));
+        // Only the step that decides the transaction may be refused. All other keys must follow it, whatever the timestamp.
+        if (isInFuture && !own.isAsync() && own.primary().equals(Bytes.of(key.key())))
+          throw ClientTimestamps.notIssued();
         key.commit(own, commitTs);
         return;
       }

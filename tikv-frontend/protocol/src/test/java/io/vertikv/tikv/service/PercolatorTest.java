@@ -191,6 +191,37 @@ class PercolatorTest {
         region.prewrite("a", "a", startTs, "try_one_pc: true min_commit_ts: " + nextTs));
   }
 
+  @Test
+  void aPrimaryIsNotCommittedInTheFuture() {
+    long startTs = region.now();
+    long futureTs = startTs + Timestamps.of(60_000, 0);
+    region.prewrite("a", "b", startTs, "");
+    region.prewrite("b", "b", startTs, "");
+    String locks = region.locks();
+    assertHas("has not issued", region.commit("b", startTs, futureTs));
+    assertHas("has not issued",
+        region.call("KvCommit", "keys: 'a' keys: 'b' start_version: " + startTs + " commit_version: " + futureTs));
+    assertEquals(locks, region.locks());
+    assertEquals("", region.commit("b", startTs, region.now()));
+    assertEquals("value: '" + startTs + "'", region.get("b", region.now()));
+  }
+
+  /** A node of an earlier release may have committed the primary, and an async commit is decided by its locks. */
+  @Test
+  void aDecidedTransactionIsCommittedAlsoInTheFuture() {
+    long startTs = region.now();
+    long futureTs = startTs + Timestamps.of(60_000, 0);
+    region.prewrite("a", "a", startTs, "");
+    region.prewrite("b", "a", startTs, "");
+    region.call("KvResolveLock", "keys: 'a' start_version: " + startTs + " commit_version: " + futureTs);
+    assertEquals("", region.commit("a", startTs, futureTs));
+    assertEquals("", region.commit("b", startTs, futureTs));
+    long asyncTs = region.now();
+    region.prewrite("c", "c", asyncTs, "use_async_commit: true");
+    assertEquals("", region.commit("c", asyncTs, futureTs));
+    assertEquals("", region.locks());
+  }
+
   /** An early commit takes over the least commit timestamp of its pessimistic locks. */
   @Test
   void noCallMovesAPessimisticLocksCommitIntoTheFuture() {

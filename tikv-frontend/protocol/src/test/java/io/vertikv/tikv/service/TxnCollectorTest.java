@@ -28,7 +28,11 @@ class TxnCollectorTest {
   private final long base = region.now();
 
   @BeforeEach
-  void startCollector() { collector.start(); }
+  void startCollector() {
+    collector.start();
+    // The oracle passes the timestamps that the tests count from the base.
+    region.loop.elapse(1);
+  }
 
   private void passLifeTime() { region.loop.elapse(2 * LIFE_MILLIS); }
 
@@ -65,8 +69,6 @@ class TxnCollectorTest {
 
   @Test
   void locksOfDeadClientsFollowTheirPrimariesBeforeThoseAreCollected() {
-    // The oracle passes the timestamps below.
-    region.loop.elapse(1);
     region.prewrite("committed", "primary", base, "");
     region.write("Put", "primary", base);
     region.write("Del", "primary", base + 2);
