@@ -129,7 +129,9 @@ public sealed class CallOperation implements PortableOperation {
       requireCompleteCopy(tx);
       result = new CallResult.Answered(
           ScopedValue.where(CallLimits.ROOM, room).call(() -> call.run(tx, bounds)).toByteArray());
-      if (call.mode() != Mode.READ && tx.execution().savepoint() != before) requireWritable(tx);
+      if (call.mode() == Mode.READ || tx.execution().savepoint() == before) return;
+      requireWritable(tx);
+      if (lackingForCommit != null) refuseCommit(tx, before);
     } catch (CallEnded ended) {
       tx.execution().rollbackTo(before);
       result = ended.result();
@@ -144,15 +146,26 @@ public sealed class CallOperation implements PortableOperation {
 
   /** The rows of etcd's API are each cluster's own. */
   private void requireWritable(Tx tx) {
-    if (lackingForCommit != null) throw new CallEnded(diskFull(call, lackingForCommit));
     if (WriteFence.admits(tx, WriteFence.CLIENTS) || EtcdUnit.ROWS.contains(bounds.start())) return;
     throw new CallEnded(refusal(call, "this cluster is a standby, and takes no writes"));
   }
 
-  static CallResult diskFull(RegionCall call, String reason) { return refusal(call, "the disk is full: " + reason); }
+  /** Not every client marks its retries, so an earlier try may be on its way to a leader with room. The refusal must hold for it too. */
+  private void refuseCommit(Tx tx, int savepoint) {
+    tx.execution().rollbackTo(savepoint);
+    result = refusal(call, diskFull(lackingForCommit));
+    if (result instanceof CallResult.Refused) call.abort(tx);
+  }
+
+  static String diskFull(String reason) { return "the disk is full: " + reason; }
+
+  /** For a call that has not run to its end, and so knows nothing of its earlier tries. */
+  static CallResult failure(RegionCall call, String reason) {
+    return call.commitsEarly() ? RegionMessages.busy(reason) : refusal(call, reason);
+  }
 
   /** A client takes any answer to its repeated commit for the outcome, so such a call gets a region error. */
-  static CallResult refusal(RegionCall call, String reason) {
+  private static CallResult refusal(RegionCall call, String reason) {
     return call.decidesLocks() ? RegionMessages.busy(reason) : new CallResult.Refused(reason);
   }
 

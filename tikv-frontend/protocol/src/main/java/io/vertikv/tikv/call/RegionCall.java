@@ -27,6 +27,9 @@ public interface RegionCall {
     return false;
   }
 
+  /** Runs in place of a refused {@linkplain #commitsEarly early commit}, so that no other copy of the request commits later. */
+  default void abort(Tx tx) {}
+
   /** True if it limits its own work, and must never be refused for good: locks end by such calls. */
   default boolean isBounded() {
     return false;

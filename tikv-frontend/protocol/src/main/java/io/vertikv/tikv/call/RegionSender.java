@@ -163,8 +163,9 @@ public final class RegionSender {
       case RegionFailure.OtherSettings _, RegionFailure.LockTimeout _, RegionFailure.Deadlock _,
           RegionFailure.Conflict _, RegionFailure.IdleTimeout _, RegionFailure.TooOld _ ->
         RegionMessages.busy("a transaction of a Redis client holds the keys");
-      case RegionFailure.DiskFull(String reason) -> CallOperation.diskFull(decoded(call), reason);
-      case RegionFailure.Defect(String message) -> CallOperation.refusal(decoded(call), "internal error: " + message);
+      case RegionFailure.DiskFull(String reason) ->
+        CallOperation.failure(decoded(call), CallOperation.diskFull(reason));
+      case RegionFailure.Defect(String message) -> CallOperation.failure(decoded(call), "internal error: " + message);
       case RegionFailure.TooLarge(long bytes, long max) ->
         new CallResult.Refused(
             "the call needs " + bytes + " bytes, and the limit is " + max + ": " + decoded(call).sizeAdvice());

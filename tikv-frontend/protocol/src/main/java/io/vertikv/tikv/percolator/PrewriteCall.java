@@ -125,6 +125,13 @@ final class PrewriteCall implements RegionCall {
   @Override
   public boolean decidesLocks() { return isRetry && commitsEarly(); }
 
+  /** The transaction needs all its keys, so one rollback mark is enough. */
+  @Override
+  public void abort(Tx tx) {
+    mutations.stream().filter(each -> each.intent() != null).map(each -> TxnKey.of(tx, each.key().array()))
+        .filter(key -> !isPrewritten(key)).findFirst().ifPresent(key -> key.rollBack(startTs));
+  }
+
   @Override
   public ProtoWriter run(Tx tx, KeyRange bounds) {
     // A key that is checked and not locked was read.

@@ -341,8 +341,44 @@ class PercolatorTest {
     assertEquals("", region.commit("b", 20, 21));
     assertEquals("min_commit_ts: 21", region.prewrite("b", "b", 20, "use_async_commit: true"));
     for (String early : List.of("try_one_pc: true", "use_async_commit: true"))
-      assertHas("abort: 'the disk is full: full'", region.prewrite("c", "c", 30, early));
+      assertHas("abort: 'the disk is full: full'", region.prewrite("c", "c", region.now(), early));
     assertEquals(ABSENT, region.get("c", region.now()));
+  }
+
+  /** The refused request may be a retry that is not marked, whose first try is still on its way to a leader that has room. */
+  @Test
+  void anEarlyCommitThatAFullDiskHasRefusedNeverTakesEffect() {
+    for (String early : List.of("try_one_pc: true", "use_async_commit: true")) {
+      long startTs = region.now();
+      region.leaderDisk = _ -> "full";
+      assertHas("abort: 'the disk is full: full'", region.prewrite("a", "a", startTs, early));
+      region.leaderDisk = _ -> null;
+      assertHas("conflict", region.prewrite("a", "a", startTs, early));
+      assertEquals(ABSENT, region.get("a", region.now()));
+    }
+  }
+
+  @Test
+  void aFullDiskRollsBackTheKeyOfAnEarlyCommitThatIsNotPrewrittenYet() {
+    long startTs = region.now();
+    String async = "use_async_commit: true secondaries: 'b' for_update_ts: " + startTs + " is_pessimistic_lock: true";
+    String both = async + " is_pessimistic_lock: true mutations { key: 'b' }";
+    region.lock("a", startTs, "");
+    region.lock("b", startTs, "");
+    assertHas("min_commit_ts", region.prewrite("a", "a", startTs, async));
+    region.leaderDisk = _ -> "full";
+    assertHas("the disk is full", region.prewrite("a", "a", startTs, both));
+    region.leaderDisk = _ -> null;
+    assertHas("PessimisticLockNotFound", region.prewrite("b", "a", startTs, async));
+  }
+
+  @Test
+  void anEarlyCommitIsNotRefusedForGoodByALeaderThatCannotLookForItsFirstTry() {
+    for (RegionFailure failure : List.of(new RegionFailure.DiskFull("no space"), new RegionFailure.Defect("a bug"))) {
+      region.failures = () -> failure;
+      assertHas("server_is_busy", region.prewrite("a", "a", 10, "try_one_pc: true"));
+      assertHas("server_is_busy", region.prewrite("a", "a", 10, "use_async_commit: true"));
+    }
   }
 
   /** Its first try may still be on its way, to a leader that has room. */
