@@ -184,10 +184,13 @@ public final class SqlSession {
 
   /** Does the work in the present transaction, or begins one. The first work of a transaction must confirm its catalog. */
   <T> T attempt(boolean repeats, StoreTransaction.Isolation wanted, Function<SqlTransaction, T> work) {
+    // A query whose rows are fetched in parts calls setval between two statements too.
+    context.counters().setvals().clear();
     try {
       locks.confirm();
       return current != null ? work.apply(current) : begin(repeats, wanted, work);
     } finally {
+      context.counters().setvals().clear();
       locks.endStatement();
     }
   }
@@ -209,6 +212,7 @@ public final class SqlSession {
         settings().fixModes(true);
         return work.apply(current);
       } catch (Restart restart) {
+        context.counters().setvals().restart();
         if (restart.why() == Restart.Cause.CATALOG_CHANGED) outdated = current.shared();
         else if (restart.why() == Restart.Cause.MUST_WAIT || restart.why() == Restart.Cause.UNCHECKED_READS)
           isolation = isolation(false);

@@ -96,6 +96,7 @@ final class SqlTransaction {
         context.memory().current().resize(heldBytes);
         if (restart.why() != Restart.Cause.CATALOG_CHANGED) context.waits().retried();
         store.undo(before);
+        context.counters().setvals().restart();
         temporary.rows().returnTo(temporaryMark);
         context.channels().returnTo(channelSteps);
         store.locks().retry();

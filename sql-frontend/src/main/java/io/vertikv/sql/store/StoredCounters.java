@@ -75,6 +75,7 @@ public final class StoredCounters {
     private final Storage raw;
     private final Waits waits;
     private final TemporaryCounters temporary = new TemporaryCounters();
+    private final StatementSetvals setvals = new StatementSetvals();
     private long liveSets;
 
     private Access(Storage raw, Waits waits) {
@@ -190,8 +191,11 @@ public final class StoredCounters {
      * give their numbers again. Transactions that have taken a number go on with their block.
      */
     public void setLive(Counter counter, long value, boolean used) {
+      CounterState state = new CounterState(value, used);
+      if (setvals.skip(counter.id, state)) return;
       waits.awaitToTheEnd(store(counter, value, used));
       if (counter.isTemporary()) return;
+      setvals.add(counter.id, state);
       liveSets++;
       for (RetryPauses pauses = new RetryPauses(waits, random);;) {
         try {
@@ -202,6 +206,8 @@ public final class StoredCounters {
         }
       }
     }
+
+    public StatementSetvals setvals() { return setvals; }
 
     /** How often {@link #setLive} has changed a stored counter. */
     public long liveSets() { return liveSets; }

@@ -47,6 +47,38 @@ class SetvalTest {
     }
   }
 
+  /** The statement finds its row changed, and begins again. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+      setval('s', 100)                   | 2 | 1
+      setval('s', 100 - n)               | 2 | ERROR 40001
+      setval('s', 50) + setval('s', 100) | 3 | ERROR 40001
+      """)
+  void aRestartOfAStatementSetsNoValueAgain(String call, int lastWrite, String expected) throws SQLException {
+    try (MapServer server = new MapServer(false);
+        MapServer second = new MapServer(false, server);
+        Connection setter = server.connect("");
+        Connection other = second.connect("")) {
+      run(setter, "create sequence s", "create table counted (id int primary key, n int)",
+          "insert into counted values (1, 0)", "select nextval('s')");
+      run(setter, "begin isolation level read committed");
+      AtomicInteger writes = new AtomicInteger();
+      AtomicReference<String> drawn = new AtomicReference<>();
+      server.storage().loseAnswersOfWrites(_ -> {
+        if (writes.incrementAndGet() != lastWrite) return false;
+        drawn.set(answer(other, "select nextval('s')"));
+        run(other, "update counted set n = n + 1");
+        return false;
+      });
+      String answer = answer(setter, "select n from counted where " + call + " > n for update");
+      assertEquals("101", drawn.get());
+      assertTrue(Long.parseLong(answer(other, "select nextval('s')")) > 101, "a number was given twice");
+      assertEquals(expected, answer);
+      run(setter, "rollback", "select setval('s', 100)");
+      assertEquals("101", answer(other, "select nextval('s')"));
+    }
+  }
+
   /** No session can draw from the new counter before the change has committed. */
   @Test
   void aRestartOfUnknownOutcomeIsRepeated() throws SQLException {
