@@ -35,6 +35,11 @@ public final class CommandSpec {
     /** Caches the text of this call of a script, which has succeeded. */
     default void cacheText(Args args) {}
 
+    /** Whether this node has the text of a script. @param hash in lower case */
+    default boolean hasText(String hash) {
+      return false;
+    }
+
     /** False: this one only reads, whatever others of its name do. */
     default boolean mayWrite(Args args) {
       return true;

@@ -260,6 +260,9 @@ public final class Scripts implements CommandSpec.BeforeSend, ScriptReport {
     if (script != null) texts.add(script);
   }
 
+  @Override
+  public boolean hasText(String hash) { return texts.find(hash) != null; }
+
   private RespReply run(Tx tx, Args args, Script script, boolean readOnly, boolean isNew) {
     if (readOnly && script.saysThatItWrites()) throw WRITES;
     return interpreter.eval(tx, args, script, readOnly || script.readOnly(), () -> {

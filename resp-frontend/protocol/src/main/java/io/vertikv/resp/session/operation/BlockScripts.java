@@ -18,7 +18,7 @@ import java.util.Set;
 
 /**
  * Gives each EVALSHA of a block the effect of the SCRIPT LOAD and FLUSH before it. Those change the cache only after the block's scripts have run,
- * since a block that is aborted must change nothing.
+ * since a block that is aborted must change nothing. SCRIPT EXISTS runs that late too, and must not find the texts of the EVALs behind it.
  */
 final class BlockScripts {
   private static final RespReply NOT_KNOWN = RespReply.error(Errors.NO_SCRIPT.text());
@@ -30,22 +30,27 @@ final class BlockScripts {
   private final Map<Integer, Integer> loads = new HashMap<>();
   /** The positions of the EVALs behind a flush. */
   private final BitSet flushedEvals = new BitSet();
+  /** Of the EVALs' texts that the cache lacks: by hash, the position of the first command that has the text. */
+  private final Map<String, Integer> newTexts = new HashMap<>();
 
   private BlockScripts(List<Queued> commands) { toRun = new ArrayList<>(commands); }
 
   /**
-   * Null: the block neither loads nor flushes.
+   * Null: the block neither loads, flushes nor asks for scripts.
    *
    * @param refusals     by position; null where the command runs
    * @param textBytesMax of all copies of loaded texts; further calls depend on the cache
    */
   static BlockScripts of(List<Queued> commands, RespReply[] refusals, BoundCommands routes, long textBytesMax) {
     for (Queued each : commands)
-      if (isLoad(each) || isFlush(each)) return new BlockScripts(commands).resolve(refusals, routes, textBytesMax);
+      if (isLoad(each) || isFlush(each) || isExists(each))
+        return new BlockScripts(commands).resolve(refusals, routes, textBytesMax);
     return null;
   }
 
   private static boolean isLoad(Queued command) { return command.route().name.equals("script|load"); }
+
+  private static boolean isExists(Queued command) { return command.route().name.equals("script|exists"); }
 
   private static boolean isFlush(Queued command) {
     Args args = command.args();
@@ -55,6 +60,7 @@ final class BlockScripts {
 
   private BlockScripts resolve(RespReply[] refusals, BoundCommands routes, long textBytesMax) {
     Map<String, Integer> loaded = new HashMap<>();
+    Map<String, Integer> firstLoads = new HashMap<>();
     // The hashes of the EVALs since the last flush; null: there was no flush.
     Set<String> evaluated = null;
     long bytesLeft = textBytesMax;
@@ -64,12 +70,17 @@ final class BlockScripts {
       Args args = command.args();
       String name = command.route().name;
       if (isLoad(command)) {
-        loaded.put(Digest.SHA_1.hex(args.bytes(2)), at);
+        String hash = Digest.SHA_1.hex(args.bytes(2));
+        loaded.put(hash, at);
+        firstLoads.putIfAbsent(hash, at);
       } else if (isFlush(command)) {
         loaded.clear();
         evaluated = new HashSet<>();
-      } else if (evaluated != null && (name.equals("eval") || name.equals("eval_ro"))) {
-        evaluated.add(Digest.SHA_1.hex(args.bytes(1)));
+      } else if (name.equals("eval") || name.equals("eval_ro")) {
+        String hash = Digest.SHA_1.hex(args.bytes(1));
+        if (!command.route().departure.hasText(hash)) newTexts.putIfAbsent(hash, firstLoads.getOrDefault(hash, at));
+        if (evaluated == null) continue;
+        evaluated.add(hash);
         flushedEvals.set(at);
       } else if (name.equals("evalsha") || name.equals("evalsha_ro")) {
         String hash = args.text(1).toLowerCase(Locale.ROOT);
@@ -105,8 +116,25 @@ final class BlockScripts {
       toRun.get(at).route().departure.cacheText(toRun.get(at).args());
   }
 
-  /** A text that does not compile was not loaded, so its hash is unknown. Call it when all commands have their outcomes. */
-  void hideUnloaded(RespReply[] outcomes) {
+  /** Corrects the outcomes that the order of the commands has changed. Call it when all commands have theirs. */
+  void correct(RespReply[] outcomes) {
+    hideUnloaded(outcomes);
+    for (int at = 0; at < outcomes.length; at++)
+      if (isExists(toRun.get(at)) && outcomes[at] instanceof RespReply.Array(List<RespReply> found))
+        outcomes[at] = withoutLaterTexts(at, found);
+  }
+
+  private RespReply withoutLaterTexts(int at, List<RespReply> found) {
+    List<RespReply> before = new ArrayList<>(found);
+    for (int i = 0; i < before.size(); i++) {
+      String hash = toRun.get(at).args().text(2 + i).toLowerCase(Locale.ROOT);
+      if (newTexts.getOrDefault(hash, at) > at) before.set(i, RespReply.integer(0));
+    }
+    return RespReply.array(before);
+  }
+
+  /** A text that does not compile was not loaded, so its hash is unknown. */
+  private void hideUnloaded(RespReply[] outcomes) {
     loads.forEach((call, load) -> {
       if (outcomes[load] instanceof RespReply.Failure && outcomes[load].equals(outcomes[call]))
         outcomes[call] = NOT_KNOWN;

@@ -44,7 +44,7 @@ public final class ExecOperation extends DataReply {
   /** The positions of the {@link LateCommands}, which are not among those. */
   private final BitSet late;
   private final boolean publishesWithData;
-  /** Null: no command changes the cache of scripts. */
+  /** Null: no session command changes or reads the cache of scripts. */
   private final BlockScripts scripts;
   private final BlockRun run;
   /** Null: the audit log records none of its commands on data. */
@@ -216,7 +216,7 @@ public final class ExecOperation extends DataReply {
         return;
       }
     }
-    if (scripts != null) scripts.hideUnloaded(outcomes);
+    if (scripts != null) scripts.correct(outcomes);
     replies(run.replyBytes() + sessionReplyBytes);
     end(RespReply.array(Arrays.asList(outcomes)));
   }
