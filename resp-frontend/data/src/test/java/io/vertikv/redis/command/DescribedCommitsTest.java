@@ -139,6 +139,17 @@ class DescribedCommitsTest {
     assertCopyAnswersAlike("XRANGE k - +", "XPENDING k g - + 10");
   }
 
+  /** The last id ends where it was, and no entry is new. Only the pending list shows that the ids were used again. */
+  @ParameterizedTest
+  @ValueSource(strings = {"XCLAIM k g d 0 3 FORCE", "XNACK k g FAIL IDS 1 3 FORCE",
+      "XGROUP SETID k g 0; XREADGROUP GROUP g d STREAMS k >",
+      "XGROUP CREATE k late 0; XREADGROUP GROUP late d STREAMS k >"})
+  void anIdBecomesPendingAndLosesItsEntryWhileTheLastIdIsSetBack(String delivery) {
+    commit("XADD k 4 f v", "XGROUP CREATE k g 0", "XREADGROUP GROUP g c STREAMS k >", "XTRIM k MAXLEN 0");
+    commit(("XSETID k 1; XADD k 3 f v; XADD k 4 f v; " + delivery + "; XTRIM k MAXLEN 0").split("; "));
+    assertCopyAnswersAlike("XPENDING k g - + 10", "XINFO GROUPS k", "XINFO STREAM k");
+  }
+
   private void assertCopyIsExact() {
     assertEquals(shown(run(source, "DUMP k")), shown(run(copy, "DUMP k")));
   }

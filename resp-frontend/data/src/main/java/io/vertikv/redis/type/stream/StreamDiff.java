@@ -109,12 +109,14 @@ public final class StreamDiff {
     Touched entries = new Touched(before == null ? null : before.entries(), after.entries(), StreamKeys.ENTRIES);
     NavigableMap<StreamId, Slice> added = entries.put;
     if (before != null && hasGoneBack(added)) {
-      change.remove();
-      before = null;
-      emit();
+      emitAnew();
       return;
     }
     List<GroupChange> groups = groups();
+    if (before != null && groups.stream().anyMatch(this::hasReusedId)) {
+      emitAnew();
+      return;
+    }
     List<StreamId> gone = new ArrayList<>();
     StreamId lastId = before == null ? StreamId.MIN : before.lastId();
     Consumer<StreamId> needed = id -> {
@@ -122,10 +124,7 @@ public final class StreamDiff {
       keep(added, id, PLACEHOLDER);
       gone.add(id);
     };
-    for (GroupChange group : groups) {
-      group.pending.put.keySet().forEach(needed);
-      if (group.before == null) eachPending(group.after, entry -> needed.accept(entry.id()));
-    }
+    for (GroupChange group : groups) eachPut(group, entry -> needed.accept(entry.id()));
     List<IdempotentAdd> remembered = remembered();
     for (IdempotentAdd add : remembered) needed.accept(add.entry());
     if (before == null && added.isEmpty() && after.size() == 0) added.put(LEAST, PLACEHOLDER);
@@ -140,9 +139,37 @@ public final class StreamDiff {
     groups.forEach(this::emitPosition);
   }
 
+  private void emitAnew() {
+    change.remove();
+    before = null;
+    emit();
+  }
+
   /** True if XSETID has taken the last id back. The copy would refuse the same ids again, and a last id before one that it has deleted. */
   private boolean hasGoneBack(NavigableMap<StreamId, Slice> added) {
     return before.lastId().isAfter(after.lastId()) || (!added.isEmpty() && !added.firstKey().isAfter(before.lastId()));
+  }
+
+  /**
+   * True if a pending entry needs an entry that the copy lacks and cannot add: the commit has taken the last id back, used an old id again,
+   * and removed that entry.
+   */
+  private boolean hasReusedId(GroupChange group) {
+    IdTree.Lookup entries = before.entries().lookup();
+    boolean[] found = {false};
+    eachPut(group, entry -> {
+      if (entry.id().isAfter(before.lastId()) || entries.get(entry.id()) != null) return;
+      // XNACK needs no entry for an id that is pending.
+      found[0] |= !entry.isReleased() || group.before == null
+          || group.before.pendingTree().lookup().get(entry.id()) == null;
+    });
+    return found[0];
+  }
+
+  /** Shows the pending entries that are new or have changed. */
+  private static void eachPut(GroupChange group, Consumer<PendingEntry> visitor) {
+    group.pending.put.forEach((id, stored) -> visitor.accept(PendingEntry.of(id, stored)));
+    if (group.before == null) eachPending(group.after, visitor);
   }
 
   /** A new stream may be larger than memory, so its entries are not collected. */
@@ -234,12 +261,10 @@ public final class StreamDiff {
       });
     }
     List<PendingEntry> released = new ArrayList<>();
-    Consumer<PendingEntry> put = entry -> {
+    eachPut(group, entry -> {
       if (entry.isReleased()) released.add(entry);
       else emitPending(of, entry);
-    };
-    group.pending.put.forEach((id, stored) -> put.accept(PendingEntry.of(id, stored)));
-    if (group.before == null) eachPending(group.after, put);
+    });
     released.stream().sorted(PendingEntry.BY_TURN).forEach(entry -> emitPending(of, entry));
     KeyChange.Pieces acknowledged = change.inPieces("XACK", of);
     group.pending.eachRemoved(StreamId.MIN, acknowledged::add);
