@@ -149,6 +149,8 @@ public enum Feature {
   BATCH_DEADLINES(39),
   /** A leader keeps versions of the absent keys that clients watch, and the steps of a transaction read and check them. */
   ABSENT_VERSIONS(39),
+  /** No leader leaves the first region without a place for keys, so placement merges such a region away. */
+  KEYS_IN_FIRST_REGION(39),
   /** A command, and the prewrites of its transaction, may carry the deadline of a connection's writes (WRITE-DEADLINE). */
   WRITE_DEADLINES(40);
 

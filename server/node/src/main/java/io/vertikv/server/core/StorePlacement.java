@@ -13,14 +13,17 @@ import io.vertikv.placement.host.PlacementRepair;
 import io.vertikv.placement.host.RegionReporter;
 import io.vertikv.placement.host.StoreReporter;
 import io.vertikv.placement.host.StoreStanding;
+import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.report.StoreUsage;
+import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.version.ClusterUpgrade;
 import io.vertikv.placement.version.StoreVersion;
 import io.vertikv.redis.type.SlotSpan;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.Succession;
 import io.vertikv.store.health.PeerProbes;
@@ -235,12 +238,24 @@ public final class StorePlacement {
     if (host.leads()) host.distant(leadership.distantStores());
     schedule();
     host.overview().ifPresent(repair::everySecond);
+    if (ports.version().supports(Feature.KEYS_IN_FIRST_REGION)) host.overview().ifPresent(this::mergeEmptyFirstRegion);
     if (ports.probe().performs(CoreProbe.Duty.MOVE_PLACEMENT_LEADER))
       leadership.choose(host.overview(), peer.firstRegionLeader());
     leadership.measureDistance(client.presumedLeader());
     upgrade();
     reporter.everySecond();
     return reporter.heardByTerm();
+  }
+
+  /**
+   * An earlier release may have left the first region without a place for keys. Commands without keys run there, and it misses all changes
+   * of the shared settings. The scheduler would never merge it with a hot or pinned neighbour. A refused merge is asked for again.
+   */
+  private void mergeEmptyFirstRegion(PlacementQueries overview) {
+    RegionEntry first = overview.regionAt(Bytes.EMPTY).orElse(null);
+    if (first == null || ports.config().units().mayBeginRegion(first.region().end().array())) return;
+    overview.regionAt(first.region().end()).filter(next -> overview.mergeObjection(first, next).isEmpty())
+        .ifPresent(next -> host.submit(first.id(), new OperatorGoal.MergeInto(next.id()), "it has no place for a key"));
   }
 
   /** One step of {@link FirstReports}. Returns whether this store, or the new cluster whose placement it leads, is still not ready. */
