@@ -192,6 +192,21 @@ class ClockComparisonTest {
     for (int store = 0; store < 3; store++) assertNull(undecided(store));
   }
 
+  /** The operator's way out needs neither the lost store nor a restart, whichever clock is the wrong one. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void twoTimesBecomeOneOnceTheWrongClockIsCorrected(int wrong) {
+    splitTheTime();
+    long right = wrong == 0 ? HOUR : 0;
+    shift(right, wrong);
+    rounds(2);
+    assertErrors(right, right, HOUR);
+    for (int store = 0; store < 2; store++) {
+      assertNull(undecided(store));
+      assertEquals(TimeTrust.CONFIRMED, stores.get(store).clock.trust());
+    }
+  }
+
   @Test
   void aGuessBetweenTwoClocksIsReportedUntilOneIsCorrected() {
     open(0, -HOUR, 0);
