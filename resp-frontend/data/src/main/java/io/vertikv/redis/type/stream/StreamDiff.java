@@ -293,12 +293,10 @@ public final class StreamDiff {
     if (least != null && after.size() == 0) change.emit("XTRIM", name, "MAXLEN", 0);
     else if (least != null && after.firstId().isAfter(least)) change.emit("XTRIM", name, "MINID", after.firstId());
     KeyChange.Pieces gone = change.inPieces("XDEL");
-    StreamId[] last = {null};
-    eachGap(entries, placeholders, id -> {
-      if (last[0] == null || id.isAfter(last[0])) last[0] = id;
-    });
-    if (last[0] != null) {
-      if (after.maxDeletedId().equals(StreamId.MIN)) emitAcknowledgedTrim(last[0], groups);
+    if (!after.maxDeletedId().equals(StreamId.MIN)) {
+      eachGap(entries, placeholders, gone::add);
+    } else if (lastGap(entries, placeholders) instanceof StreamId last) {
+      emitAcknowledgedTrim(last, groups);
       eachGap(entries, placeholders, gone::add);
     }
     gone.flush();
@@ -319,6 +317,15 @@ public final class StreamDiff {
     if (after.size() == 0) return;
     entries.eachRemoved(after.firstId(), ids);
     for (StreamId id : placeholders) if (!after.firstId().isAfter(id)) ids.accept(id);
+  }
+
+  /** Null: there is none. It takes a walk of its own, because the gaps may be too many to keep. */
+  private StreamId lastGap(Touched entries, List<StreamId> placeholders) {
+    StreamId[] last = {null};
+    eachGap(entries, placeholders, id -> {
+      if (last[0] == null || id.isAfter(last[0])) last[0] = id;
+    });
+    return last[0];
   }
 
   /**
