@@ -26,6 +26,7 @@ import io.vertx.core.http.HttpServerOptions;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -63,7 +64,8 @@ class CallAdmissionTest {
 
   private Future<HttpServer> listen() {
     Loop loop = VertxLoop.of(context);
-    RegionSender sender = new RegionSender(new RegionSender.Environment(loop, null, null, null, null, null, null));
+    RegionSender sender = new RegionSender(new RegionSender.Environment(loop, null, null, null, null, null, null),
+        new AtomicLong());
     List<Rpc> held = Stream.concat(NEVER_WAIT.stream(), Stream.of("KvGet", "KvPrewrite", "Txn"))
         .map(name -> Rpc.of(SERVICE, name, (_, done) -> begun.add(new Begun(name, done)))).toList();
     return new GrpcPort(new GrpcPort.Environment(loop, budget, new CallGate(loop, policy), _ -> null, (_, _, _) -> {}),

@@ -29,6 +29,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** A port whose regions lose every outcome. */
@@ -62,7 +63,8 @@ class UndeterminedCallTest implements RegionGateway {
     RouteCache routes = new RouteCache();
     routes.put(List.of(new RegionRoute(2, KeyRange.ALL, RegionEpoch.FIRST, 1, List.of(1L))));
     RegionSender sender = new RegionSender(
-        new RegionSender.Environment(loop, this, routes, null, null, ClusterVersion.newest(), _ -> null));
+        new RegionSender.Environment(loop, this, routes, null, null, ClusterVersion.newest(), _ -> null),
+        new AtomicLong());
     return new GrpcPort(new GrpcPort.Environment(loop, new PortBudget(1 << 20, 1),
         new CallGate(loop, AdmissionPolicy.of(AdmissionLimits.DEFAULT)), _ -> null, (_, _, _) -> {}),
         new TikvRpcs(TikvApi.RAW, new TikvCalls(new TikvMethods(System::nanoTime), sender, _ -> false), 1, 1),

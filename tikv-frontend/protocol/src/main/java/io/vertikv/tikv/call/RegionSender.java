@@ -37,8 +37,6 @@ public final class RegionSender {
   private boolean flushScheduled;
   private long nextLookupNanos;
 
-  public RegionSender(Environment environment) { this(environment, new AtomicLong()); }
-
   /** @param newestTs shared by a node's senders, because a client may get its timestamps through another loop than it sends its calls to */
   public RegionSender(Environment environment, AtomicLong newestTs) {
     this.environment = environment;

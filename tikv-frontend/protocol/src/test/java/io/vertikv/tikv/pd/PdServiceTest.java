@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ class PdServiceTest implements PdCluster {
   private final RouteCache routes = new RouteCache();
   private final Queue<Fetch> fetches = new ArrayDeque<>();
   private final RegionSender sender = new RegionSender(
-      new RegionSender.Environment(loop, null, routes, null, null, ClusterVersion.newest(), null));
+      new RegionSender.Environment(loop, null, routes, null, null, ClusterVersion.newest(), null), new AtomicLong());
   private final PdService service = new PdService(TikvApi.TXN, this, sender, null);
   private final List<Rpc> rpcs = service.rpcs();
   private final List<Integer> splitSizes = new ArrayList<>();

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.tikv.kvproto.Tikvpb;
 import org.tikv.shade.com.google.protobuf.Descriptors;
@@ -66,7 +67,8 @@ final class MemoryRegion implements RegionGateway {
     TikvMethods methods = new TikvMethods(loop::nanoTime);
     reader = methods.reader(null, marked -> leaderDisk.lacking(marked));
     calls = new TikvCalls(methods, new RegionSender(new RegionSender.Environment(loop, this, routes, (_, _) -> {},
-        told -> loop.execute(() -> told.accept(now())), ClusterVersion.newest(), _ -> null)), _ -> false);
+        told -> loop.execute(() -> told.accept(now())), ClusterVersion.newest(), _ -> null), new AtomicLong()),
+        _ -> false);
   }
 
   long now() {

@@ -17,6 +17,7 @@ import io.vertikv.tikv.service.TikvCalls;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -53,7 +54,7 @@ final class SimTikvServer {
     RegionSender.Environment node = calls.sender().environment();
     Loop fast = new FastLoop(loop, SimTikvPort.ETCD_SPEED);
     RegionSender sender = new RegionSender(new RegionSender.Environment(fast, node.regions(), node.routes(),
-        node.lookup(), node.timestamps(), node.version(), node.disk()));
+        node.lookup(), node.timestamps(), node.version(), node.disk()), new AtomicLong());
     etcd = new SimTikvPort.EtcdNode(new EtcdSender(sender, 0, 0), fast);
   }
 
