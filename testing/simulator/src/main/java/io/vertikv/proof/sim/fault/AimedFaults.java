@@ -121,16 +121,15 @@ public final class AimedFaults {
   private void crashInMembershipChange() {
     for (SimReplica each : cluster.scope().touched()) {
       RaftGroup group = each.group();
-      if (!group.leads() || cluster.store(each.store().id()) != each.store()) continue;
+      if (!group.leads() || !Leaders.isOnRunningStore(cluster, each)) continue;
       Membership members = group.membership();
       if (!members.isJoint() && members.isVoter(group.peer()) || members.equals(seenChanges.put(each, members)))
         continue;
       if (random.nextBoolean()) continue;
       cluster.acts(SimFeature.AIMED_FAULTS);
       // By then some followers may have the entry.
-      SimStore store = each.store();
       cluster.time().after(random.nextLong(cluster.profile().delayMicros() * SimScheduler.MICRO), () -> {
-        if (!gone && cluster.store(store.id()) == store) cluster.crash(cluster.node(store.id()), false);
+        if (!gone && Leaders.isOnRunningStore(cluster, each)) cluster.crash(cluster.node(each.store().id()), false);
       });
     }
   }
@@ -139,8 +138,8 @@ public final class AimedFaults {
   private void restartWithFullLog() {
     if (cluster.time().nowNanos() < nextFullLogCrashNanos) return;
     for (SimReplica each : cluster.scope().touched()) {
+      if (!each.group().diskFull() || !Leaders.isOnRunningStore(cluster, each)) continue;
       SimNode node = cluster.node(each.store().id());
-      if (!each.group().diskFull() || cluster.store(node.id()) != each.store()) continue;
       nextFullLogCrashNanos = cluster.time().nowNanos() + random.nextLong(FULL_LOG_CRASH_INTERVAL_NANOS_MAX);
       each.store().trace("crashes with a full log", 0, 0);
       cluster.acts(SimFeature.AIMED_FAULTS);

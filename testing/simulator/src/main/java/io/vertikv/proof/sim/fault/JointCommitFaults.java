@@ -53,7 +53,7 @@ final class JointCommitFaults {
 
   private void later(SimReplica leader, long delayNanos, Runnable fault) {
     cluster.time().after(delayNanos, () -> {
-      if (!gone && cluster.store(leader.store().id()) == leader.store()) fault.run();
+      if (!gone && Leaders.isOnRunningStore(cluster, leader)) fault.run();
     });
   }
 

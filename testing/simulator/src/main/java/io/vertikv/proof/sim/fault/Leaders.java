@@ -21,6 +21,11 @@ final class Leaders {
     return cluster.replica(replica.store().id(), replica.region()) == replica && replica.group().leads();
   }
 
+  /** False if the replica's store has crashed, also if it has started again. */
+  static boolean isOnRunningStore(SimCluster cluster, SimReplica replica) {
+    return cluster.store(replica.store().id()) == replica.store();
+  }
+
   /** Transfers leadership to any voter that is not on the avoided store. Returns false if no transfer has begun. */
   static boolean transfer(SimReplica leader, long avoidedStore) {
     RaftGroup group = leader.group();
