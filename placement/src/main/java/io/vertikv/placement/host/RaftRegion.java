@@ -30,8 +30,8 @@ import java.util.function.Supplier;
  * A region over its Raft group.
  *
  * <p>A peer whose log is behind by more than {@link #LAG_MAX} entries, that does not answer, or that is being sent a snapshot is
- * reported as pending. So is one that a hand-over has not brought up to date, for as long as it lacks what was committed a report ago. Down are only those whose own stores have put them out of service: how long one may be silent is for
- * placement to judge.
+ * reported as pending. So is one that a hand-over has not brought up to date, for as long as it lacks what was committed a
+ * report ago. Down are only those whose own stores have put them out of service: how long one may be silent is for placement to judge.
  */
 public final class RaftRegion implements RegionReplica {
   static final long LAG_MAX = 512;
