@@ -1,6 +1,7 @@
 package io.vertikv.store.engine.rocks;
 
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ final class BlobFolder {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder,
         file -> file.getFileName().toString().matches("[0-9]{1,18}\\.blob"))) {
       for (Path file : files) oldest = Math.min(oldest, LiveTable.numberOf(file.toString()));
-    } catch (IOException newOrUnreadable) {
+    } catch (IOException | DirectoryIteratorException newOrUnreadable) {
       // Opening the database creates the folder, or says what is wrong with it.
       return NONE;
     }

@@ -91,7 +91,12 @@ public final class RocksEngine implements Engine {
     open = new RocksDatabase(folder, options, freeBytes);
     health = new RocksHealth(listener, () -> open.db.write(options.probe(), options.nothing()),
         () -> open.blobRepair.suspect());
-    open.runs.deleteLeftovers();
+    try {
+      open.runs.deleteLeftovers();
+    } catch (EngineFailure failure) {
+      open.close();
+      throw failure;
+    }
     if (!room) open.reclaimer.pick(true);
   }
 

@@ -4,6 +4,7 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.SortedRun;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ final class RunTables {
   void deleteLeftovers() {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + SUFFIX)) {
       for (Path file : files) Files.delete(file);
-    } catch (IOException failure) {
+    } catch (IOException | DirectoryIteratorException failure) {
       throw new EngineFailure(EngineFailure.Kind.IO, "unfinished tables cannot be deleted: " + failure, failure);
     }
   }

@@ -5,6 +5,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.MalformedBytes;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -86,7 +87,7 @@ final class SampleFiles {
       for (Path file : files) present.add(Long.parseLong(file.getFileName().toString()));
     } catch (NoSuchFileException noneYet) {
       return present;
-    } catch (IOException unread) {
+    } catch (IOException | DirectoryIteratorException unread) {
       LOG.warn("{} cannot be listed, so all tables are sampled again", folder, unread);
     }
     return present;
