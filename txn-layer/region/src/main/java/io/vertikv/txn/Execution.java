@@ -52,7 +52,7 @@ public interface Execution {
 
   /**
    * While this is on, the outcome does not depend on whether the rows that are read have expired, so the commit need not precede the end of their TTLs.
-   * Turn it off in a {@code finally} block.
+   * Calls nest. Turn it off in a {@code finally} block.
    */
   void ignoreTtls(boolean on);
 

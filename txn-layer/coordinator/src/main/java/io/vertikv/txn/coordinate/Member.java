@@ -108,7 +108,7 @@ final class Member {
   RunFootprint beginRun(GatheredTx tx) {
     footprint = tx.beginMember(seed);
     // Delegated commands run without expiry, also those that stay at the coordinator.
-    if (operation.is(OperationTrait.DELEGATES)) tx.access().ignoreTtlsOfMember();
+    if (operation.is(OperationTrait.DELEGATES)) tx.ignoreTtls(true);
     return footprint;
   }
 

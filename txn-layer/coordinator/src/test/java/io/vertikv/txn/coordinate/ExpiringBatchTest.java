@@ -226,9 +226,10 @@ class ExpiringBatchTest {
   void anOperationThatDoesNotDependOnExpiryCostsNoAttempt(boolean delegates) throws IOException {
     begin(new TestReplicas(folder));
     TestOperation block = start(Mode.WRITE, delegates ? Set.of(OperationTrait.DELEGATES) : Set.of(), tx -> {
-      tx.execution().ignoreTtls(!delegates);
+      tx.execution().ignoreTtls(true);
       tx.get(bytes("a"));
       tx.execution().ignoreTtls(false);
+      if (delegates) tx.get(bytes("a"));
       for (String key : List.of("a", "z")) tx.put(bytes(key), bytes("new"));
       return "OK";
     }, "a", "z");

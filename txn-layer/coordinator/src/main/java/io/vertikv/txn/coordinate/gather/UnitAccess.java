@@ -32,8 +32,8 @@ public final class UnitAccess {
   /** By unit. */
   private final Map<Bytes, ReadUnits.Wanted> wanted = new LinkedHashMap<>();
   private boolean blind;
-  private boolean ignoresTtls;
-  private boolean memberIgnoresTtls;
+  /** How many calls of {@link #ignoreTtls} are in force. */
+  private int ignoringTtls;
   /** As {@link GatheredUnit#aliveUntilMillis}, for the rows of range reads. */
   private long rangesAliveUntilMillis = GatheredClock.NEVER;
   /** Of the member that runs; null in an open transaction. */
@@ -152,7 +152,7 @@ public final class UnitAccess {
 
   void beginMember(RunFootprint run) {
     footprint = run;
-    memberIgnoresTtls = false;
+    ignoringTtls = 0;
   }
 
   GatheredUnit touch(byte[] start) {
@@ -184,16 +184,14 @@ public final class UnitAccess {
       noteOutlasted(unit, key, value);
   }
 
-  /** Until the next member begins, the outcome does not depend on which rows have expired. */
-  public void ignoreTtlsOfMember() {
-    memberIgnoresTtls = true;
+  /** See {@link io.vertikv.txn.Execution#ignoreTtls}. It ends at the latest when the next member begins. */
+  void ignoreTtls(boolean on) {
+    ignoringTtls += on ? 1 : -1;
   }
-
-  void ignoreTtls(boolean on) { ignoresTtls = on; }
 
   /** The value of a condition is not a stored one. */
   private boolean notesTtls(GatheredUnit unit) {
-    return !ignoresTtls && !memberIgnoresTtls && unit.value != null && (unit.condition == null || unit.reading != 0);
+    return ignoringTtls == 0 && unit.value != null && (unit.condition == null || unit.reading != 0);
   }
 
   /** Notes the TTL of the committed row, if that row is alive or was when it was read, and the new value outlasts it. */
