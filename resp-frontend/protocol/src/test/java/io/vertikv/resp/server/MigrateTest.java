@@ -1,12 +1,16 @@
 package io.vertikv.resp.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.script.WithRealRedis;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -83,6 +87,28 @@ class MigrateTest {
       assertEquals("OK", ask(from, migrate + "COPY REPLACE KEYS a"));
       assertEquals("1) \"1\"\n2) \"2\"", ask(to, "MGET a b"));
       assertEquals("\"1\"", ask(from, "GET a"));
+    }
+  }
+
+  @Test
+  void aKeyThatExpiresUnderWayDoesNotFailTheMove() throws IOException {
+    try (TestServer server = ofToday();
+        Wire from = server.connect();
+        ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      ask(from, "SET a 1 EX 1000");
+      ask(from, "SET b 1");
+      from.command("MIGRATE", "127.0.0.1", String.valueOf(listening.getLocalPort()), "", "0", "60000", "KEYS", "a",
+          "b");
+      try (Socket target = listening.accept()) {
+        server.advance(1_001_000);
+        BufferedReader commands = new BufferedReader(new InputStreamReader(target.getInputStream(), ISO_8859_1));
+        for (String name : List.of("SELECT", "RESTORE", "RESTORE")) {
+          assertTrue(commands.lines().anyMatch(name::equals));
+          target.getOutputStream().write("+OK\r\n".getBytes(ISO_8859_1));
+        }
+        assertEquals("OK", from.reply());
+      }
+      assertEquals("(integer) 0", ask(from, "EXISTS a b"));
     }
   }
 

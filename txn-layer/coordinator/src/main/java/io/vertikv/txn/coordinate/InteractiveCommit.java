@@ -58,9 +58,9 @@ final class InteractiveCommit implements PrewritePhase.Listener {
     }
   }
 
-  /** The reads of a snapshot are not checked. Locks let a long transaction get through, which it might never do if each of many TTLs could fail it. */
+  /** The reads of a snapshot are not checked, unless the client has locked the unit to keep it as it was read. */
   private boolean mayExpire(byte[] unit) {
-    return tx.writesOnSnapshot() || locks.has(unit);
+    return tx.writesOnSnapshot() && !locks.has(unit);
   }
 
   private boolean isPatient() { return home.loop().nanoTime() - sinceNanos < home.patienceNanos(); }

@@ -6,6 +6,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.Key;
 import io.vertikv.resp.session.Session;
 import io.vertikv.resp.session.output.ReplyPromise;
+import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.role.OperationTrait;
 import java.util.stream.IntStream;
@@ -26,6 +27,17 @@ public final class LockOperation extends RunOperation<WatchRun> {
 
   @Override
   public boolean is(OperationTrait trait) { return false; }
+
+  /** The client does not learn whether the keys exist. */
+  @Override
+  public void run(Tx tx) {
+    tx.execution().ignoreTtls(true);
+    try {
+      super.run(tx);
+    } finally {
+      tx.execution().ignoreTtls(false);
+    }
+  }
 
   @Override
   public void completed() { answer.reply(RespReply.OK); }

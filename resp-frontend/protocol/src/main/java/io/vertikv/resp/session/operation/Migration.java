@@ -211,7 +211,13 @@ public final class Migration {
       public void run(Tx tx) {
         // Already when it dumps, or the target would get keys that cannot be deleted here.
         fencedOff = mode == Mode.READ || WriteFence.admits(tx, WriteFence.CLIENTS) ? null : Errors.fencedOff(tx);
-        block.run(tx, frontEnd.databases(), frontEnd.events(), frontEnd.config().limits().travellingReplyBytesMax());
+        // A key that expires meanwhile expires at the target too, and must not keep the others here.
+        tx.execution().ignoreTtls(true);
+        try {
+          block.run(tx, frontEnd.databases(), frontEnd.events(), frontEnd.config().limits().travellingReplyBytesMax());
+        } finally {
+          tx.execution().ignoreTtls(false);
+        }
       }
 
       @Override

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Clients that set keys with a TTL and read them at any node, alone and two at a time. In true time, no key is gone before its deadline and none
- * is there after it, for as long as {@link TrueTime} says that expiry must be right.
+ * is there after it, for as long as {@link TrueTime} says that expiry must be right. Nor does a transaction that has found a key commit after its deadline.
  */
 final class ExpiringKeys extends ClientGroup {
   private static final int CLIENTS = 3;
@@ -32,6 +32,8 @@ final class ExpiringKeys extends ClientGroup {
   ExpiringKeys(SimCluster cluster, RandomGenerator random) {
     super(cluster, random);
     for (int i = 0; i < CLIENTS; i++) new Client().later();
+    // Earlier cluster versions give a commit no deadline.
+    if (!cluster.has(SimFeature.UPGRADE)) for (int i = 0; i < CLIENTS; i++) new LateCommitter().later();
   }
 
   @Override
@@ -113,5 +115,68 @@ final class ExpiringKeys extends ClientGroup {
 
     @Override
     public void lost() { connection = null; }
+  }
+
+  /** Finds a key in an open transaction, writes another, and commits before or after the first one's deadline. Each transaction has a new connection. */
+  private final class LateCommitter extends ConnectedClient {
+    private final List<WireReply> replies = new ArrayList<>();
+    private List<List<String>> commands = List.of();
+    private Key key;
+    private long commitSentNanos;
+
+    void later() { afterRest(this::begin); }
+
+    private void begin() {
+      if (stopped) return;
+      if (!tryConnect(cluster, anyNode())) {
+        later();
+        return;
+      }
+      long ttlMillis = 1 + random.nextInt(SHORT_TTL_MILLIS_MAX);
+      key = new Key("expiring-" + names++, ttlMillis * SimScheduler.MILLI, now(), 0);
+      String ttl = Long.toString(ttlMillis);
+      commands = List.of(
+          random.nextBoolean()
+              ? List.of("SET", key.name, "1", "PX", ttl)
+              : List.of("HSETEX", key.name, "PX", ttl, "FIELDS", "1", "f", "1"),
+          List.of("BEGIN"), List.of(random.nextBoolean() ? "LOCK" : "TYPE", key.name),
+          List.of("SET", "expiring-" + names++, "1", "PX", ttl), List.of("EXISTS", key.name));
+      replies.clear();
+      send(commands);
+    }
+
+    @Override
+    public void heard(WireReply reply) {
+      replies.add(reply);
+      if (replies.size() == 1) key = new Key(key.name, key.ttlNanos, key.sentNanos, now());
+      if (replies.size() == commands.size()) commitLater(era);
+      else if (replies.size() > commands.size()) end();
+    }
+
+    private void commitLater(int ofEra) {
+      within(SHORT_TTL_MILLIS_MAX, () -> {
+        if (!uses(ofEra)) return;
+        commitSentNanos = now();
+        send(List.of(List.of("COMMIT")));
+      });
+    }
+
+    private void end() {
+      TrueTime truth = cluster.trueTime();
+      boolean committed = replies.stream().noneMatch(WireReply.Failure.class::isInstance);
+      if (committed && WireReply.number(replies.get(commands.size() - 1)) == 1 && truth.isRightSince(key.sentNanos)) {
+        long lateNanos = commitSentNanos - key.answeredNanos - key.ttlNanos;
+        SimViolation.check(lateNanos <= truth.toleranceNanos(),
+            "a transaction that has found %s has committed %s ms after its deadline", key.name,
+            lateNanos / SimScheduler.MILLI);
+      }
+      hangUp();
+    }
+
+    @Override
+    public void lost() {
+      connection = null;
+      later();
+    }
   }
 }

@@ -66,6 +66,9 @@ class ExpiredMeanwhileTest extends SitesFixture {
     assertRefused("CONFLICT", () -> send("COMMIT"));
   }
 
+    assertRefused("CONFLICT", () -> send("COMMIT"));
+  }
+
   @Test
   void aReaderDoesNotSeeAValueTogetherWithAWriteAfterItsExpiry() throws IOException {
     send("SET k v PX 1000", "BEGIN", "GET k");
@@ -83,9 +86,32 @@ class ExpiredMeanwhileTest extends SitesFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"PESSIMISTIC, LOCK k", "SNAPSHOT, GET other"})
-  void aReadUnderALockOrOfASnapshotCausesNoConflict(String mode, String first) throws IOException {
-    send("SET k v PX 1000", "BEGIN " + mode, first, "GET k", "SET other v");
+  @CsvSource({"PESSIMISTIC, LOCK k;GET k", "PESSIMISTIC, GET k;LOCK k", "PESSIMISTIC, INCR k", "PESSIMISTIC, DEL k",
+      "SNAPSHOT, GET k;LOCK k"})
+  void aTransactionDoesNotTakeEffectAfterTheExpiryOfALockedKey(String mode, String use) throws IOException {
+    send("SET k 1 PX 1000", "BEGIN " + mode);
+    send(use.split(";"));
+    send("SET other v");
+    world.pass(EXPIRING_MILLIS);
+    assertInstanceOf(RespReply.Nil.class, call(site, "GET k"));
+    assertInstanceOf(RespReply.Nil.class, call(site, "GET other"));
+
+    assertRefused("CONFLICT", () -> send("COMMIT"));
+  }
+
+  @Test
+  void aReaderDoesNotSeeALockedValueTogetherWithAWriteAfterItsExpiry() throws IOException {
+    send("SET k v PX 1000", "BEGIN", "LOCK k", "GET k");
+    world.pass(EXPIRING_MILLIS);
+    call(site, "SET other v");
+    send("GET other");
+    assertRefused("CONFLICT", () -> send("COMMIT"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PESSIMISTIC, LOCK k", "SNAPSHOT, GET k"})
+  void aLockWithoutAReadOrAReadOfASnapshotCausesNoConflict(String mode, String use) throws IOException {
+    send("SET k v PX 1000", "BEGIN " + mode, use, "SET other v");
     expireUnswept();
     send("COMMIT");
     assertEquals("v", text(site, "GET other"));
@@ -123,9 +149,9 @@ class ExpiredMeanwhileTest extends SitesFixture {
   }
 
   @Test
-  void aWriteThatKeepsTheTtlCausesNoConflict() throws IOException {
-    send("SET k 1 PX 1000", "BEGIN PESSIMISTIC", "INCR k", "SET other v");
-    world.pass(EXPIRING_MILLIS);
+  void aWriteOnASnapshotThatKeepsTheTtlCausesNoConflict() throws IOException {
+    send("SET k 1 PX 1000", "BEGIN SNAPSHOT", "INCR k", "SET other v");
+    expireUnswept();
     send("COMMIT");
     assertEquals("v", text(site, "GET other"));
     assertInstanceOf(RespReply.Nil.class, call(site, "GET k"));
@@ -149,9 +175,9 @@ class ExpiredMeanwhileTest extends SitesFixture {
   }
 
   @Test
-  void aDeletionCausesNoConflict() throws IOException {
-    send("SET k v PX 1000", "BEGIN PESSIMISTIC", "DEL k", "SET other v");
-    world.pass(EXPIRING_MILLIS);
+  void aDeletionOnASnapshotCausesNoConflict() throws IOException {
+    send("SET k v PX 1000", "BEGIN SNAPSHOT", "DEL k", "SET other v");
+    expireUnswept();
     send("COMMIT");
     assertEquals("v", text(site, "GET other"));
   }

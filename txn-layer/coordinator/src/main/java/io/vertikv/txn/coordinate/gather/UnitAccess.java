@@ -179,7 +179,7 @@ public final class UnitAccess {
     GatheredUnit unit = touch(units.startOf(key));
     unit.written = true;
     if (footprint != null) footprint.write(unit);
-    // A deletion brings nothing back, and MIGRATE must not fail over one. Nor does a write that has not relied on a running TTL.
+    // A deletion brings nothing back. Nor does a write that has not relied on a running TTL.
     if (value.length > 0 && unit.aliveUntilMillis != GatheredClock.NEVER && notesTtls(unit))
       noteOutlasted(unit, key, value);
   }
