@@ -49,6 +49,9 @@ public abstract class AbstractTx implements Tx, Execution, RegionAccess {
   public void orderBefore(long deadline) {}
 
   @Override
+  public void reliesOnTtl(byte[] unit, long aliveUntilMillis) {}
+
+  @Override
   public boolean isCancelled() { return false; }
 
   @Override

@@ -272,7 +272,7 @@ public abstract class BufferedTx extends AbstractTx {
   }
 
   @Override
-  public final void remind(byte[] key, long oldDueMillis, long newDueMillis) {
+  public void remind(byte[] key, long oldDueMillis, long newDueMillis) {
     reminders.add(new Reminder(key, oldDueMillis, newDueMillis));
     undo.add(reminders::removeLast);
   }

@@ -63,6 +63,15 @@ public interface Execution {
    */
   void orderBefore(long deadline);
 
+  /**
+   * Announces that the outcome rests on a key that is alive, so the commit must precede its expiry. Reading a row implies that for the row's own TTL.
+   * This is for a key that was only listed, or that ends with the last of its rows.
+   *
+   * @param unit             the key's first row
+   * @param aliveUntilMillis the last moment at which the key is certainly alive
+   */
+  void reliesOnTtl(byte[] unit, long aliveUntilMillis);
+
   /** True if the outcome will be discarded, so that a long operation may stop. */
   boolean isCancelled();
 

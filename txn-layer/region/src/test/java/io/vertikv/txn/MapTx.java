@@ -635,6 +635,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public void orderBefore(long deadline) {}
 
   @Override
+  public void reliesOnTtl(byte[] unit, long aliveUntilMillis) {}
+
+  @Override
   public boolean isCancelled() { return false; }
 
   @Override

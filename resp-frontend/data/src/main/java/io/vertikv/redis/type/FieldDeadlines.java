@@ -54,9 +54,10 @@ record FieldDeadlines(long count, long latestMillis, long atLatest, BigInteger s
     return count == size && latestMillis < nowMillis;
   }
 
-  private boolean provesAlive(long size, long nowMillis) {
-    return count != size || atLatest > 0 && latestMillis >= nowMillis
-        || sumMillis.compareTo(BigInteger.valueOf(count).multiply(BigInteger.valueOf(nowMillis))) >= 0;
+  /** A moment at which one of the counted fields is still alive: the last such moment, if that is known. */
+  private long aliveUntilMillis() {
+    if (atLatest > 0) return latestMillis;
+    return sumMillis.divide(BigInteger.valueOf(count)).min(BigInteger.valueOf(latestMillis)).longValue();
   }
 
   /**
@@ -67,7 +68,12 @@ record FieldDeadlines(long count, long latestMillis, long atLatest, BigInteger s
   static boolean allExpired(Tx tx, byte[] headerKey, Header header) {
     FieldDeadlines deadlines = of(header);
     long nowMillis = deadlines.count == 0 ? 0 : tx.expiryMillis();
-    if (nowMillis == 0 || deadlines.provesAlive(header.size(), nowMillis)) return false;
+    if (nowMillis == 0 || deadlines.count != header.size()) return false;
+    long aliveUntilMillis = deadlines.aliveUntilMillis();
+    if (aliveUntilMillis >= nowMillis) {
+      tx.execution().reliesOnTtl(headerKey, aliveUntilMillis);
+      return false;
+    }
     return deadlines.provesExpired(header.size(), nowMillis) || !Elements.of(tx, RedisKeys.keyOf(headerKey), header)
         .hasRecord(record -> FieldRecord.isAlive(record, nowMillis));
   }

@@ -144,7 +144,10 @@ public final class KeyScan implements AutoCloseable {
   /** False when the key has expired and only its record is left. */
   public boolean alive() {
     if (header == null && overdue == null) overdue = new OverdueKeys(tx);
-    return header == null && overdue.provesAlive(at) || KeyEntry.isAlive(tx, at, header());
+    if (header == null && overdue.provesAlive(at)) return true;
+    if (!KeyEntry.isAlive(tx, at, header())) return false;
+    if (header.expires()) tx.execution().reliesOnTtl(at, header.expireAtMillis());
+    return true;
   }
 
   private Header header() {

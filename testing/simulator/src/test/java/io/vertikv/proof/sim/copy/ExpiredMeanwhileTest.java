@@ -66,7 +66,29 @@ class ExpiredMeanwhileTest extends SitesFixture {
     assertRefused("CONFLICT", () -> send("COMMIT"));
   }
 
+  /** The third hash has lost its latest field, so its header knows only the mean of the deadlines. */
+  @ParameterizedTest
+  @ValueSource(strings = {"BEGIN;EXISTS k", "BEGIN;HLEN k", "HSETEX k PX 100000 FIELDS 1 g v;HDEL k g;BEGIN;TYPE k",
+      "HSET k g v;BEGIN;HDEL k g;EXISTS k", "HSET k g v;BEGIN;PEXPIRE k 100000;HDEL k g;EXISTS k"})
+  void aTransactionThatHasFoundAHashDoesNotTakeEffectAfterItsLastFieldHasExpired(String use) throws IOException {
+    send("HSETEX k PX 1000 FIELDS 1 f v");
+    send(use.split(";"));
+    send("SET other v");
+    expireUnswept();
+    assertInstanceOf(RespReply.Nil.class, call(site, "HGET k f"));
+
     assertRefused("CONFLICT", () -> send("COMMIT"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"HSETEX k PX 1000 FIELDS 1 f v;HSET k g v;BEGIN",
+      "HSETEX k PX 1000 FIELDS 1 f v;HSETEX k PX 100000 FIELDS 1 g v;BEGIN", "BEGIN;HSETEX k PX 1000 FIELDS 1 f v",
+      "HSET k f v;BEGIN;HPEXPIRE k 1000 FIELDS 1 f"})
+  void aHashThatOutlastsTheTransactionOrHasItsTtlsFromItCausesNoConflict(String begin) throws IOException {
+    send(begin.split(";"));
+    send("EXISTS k", "HLEN k", "SET other v");
+    expireUnswept();
+    send("COMMIT");
   }
 
   @Test

@@ -214,6 +214,19 @@ public final class GatheredTx extends BufferedTx {
     return writeDeadlines;
   }
 
+  @Override
+  public void reliesOnTtl(byte[] unit, long aliveUntilMillis) { access.reliesOnTtl(unit, aliveUntilMillis); }
+
+  @Override
+  public void remind(byte[] key, long oldDueMillis, long newDueMillis) {
+    super.remind(key, oldDueMillis, newDueMillis);
+    GatheredUnit unit = newDueMillis == 0 ? null : known.get(Bytes.of(units.startOf(key)));
+    if (unit == null || unit.ownTtlMillis <= newDueMillis) return;
+    long before = unit.ownTtlMillis;
+    unit.ownTtlMillis = newDueMillis;
+    undoBy(() -> unit.ownTtlMillis = before);
+  }
+
   /** After the outcome. */
   public void forgetWrites() {
     clear();

@@ -52,6 +52,8 @@ public final class GatheredUnit {
   long aliveUntilMillis = GatheredClock.NEVER;
   /** The earliest end of a running TTL that the writes have removed or extended. */
   long outlastedMillis = GatheredClock.NEVER;
+  /** The earliest end of a TTL that the writes have set. */
+  long ownTtlMillis = GatheredClock.NEVER;
   RunFootprint lastToucher;
   RunFootprint lastWriter;
   private long commitTs;
@@ -72,6 +74,7 @@ public final class GatheredUnit {
   /** No run that has written it counts any more. */
   void forgetWrites() {
     outlastedMillis = GatheredClock.NEVER;
+    ownTtlMillis = GatheredClock.NEVER;
   }
 
   /** Takes a committed write of one of its keys. @param now null: deleted */

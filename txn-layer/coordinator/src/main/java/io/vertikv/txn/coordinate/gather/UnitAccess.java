@@ -34,7 +34,7 @@ public final class UnitAccess {
   private boolean blind;
   /** How many calls of {@link #ignoreTtls} are in force. */
   private int ignoringTtls;
-  /** As {@link GatheredUnit#aliveUntilMillis}, for the rows of range reads. */
+  /** As {@link GatheredUnit#aliveUntilMillis}, for the rows of range reads and the keys that were listed. */
   private long rangesAliveUntilMillis = GatheredClock.NEVER;
   /** Of the member that runs; null in an open transaction. */
   private RunFootprint footprint;
@@ -153,6 +153,8 @@ public final class UnitAccess {
   void beginMember(RunFootprint run) {
     footprint = run;
     ignoringTtls = 0;
+    // Only a member that runs alone lists keys.
+    rangesAliveUntilMillis = GatheredClock.NEVER;
   }
 
   GatheredUnit touch(byte[] start) {
@@ -220,6 +222,15 @@ public final class UnitAccess {
   /** @param first the value under the unit's first key */
   private void noteRead(GatheredUnit unit, byte[] first, byte[] key, byte[] row) {
     unit.aliveUntilMillis = earlierIfRunning(unit.aliveUntilMillis, units.expireAtMillis(unit.start, first, key, row));
+  }
+
+  /** A TTL that the transaction has set itself does not count: it would end anew in each attempt. */
+  void reliesOnTtl(byte[] start, long aliveUntilMillis) {
+    if (ignoringTtls > 0) return;
+    GatheredUnit unit = known.get(Bytes.of(start));
+    if (unit == null) rangesAliveUntilMillis = earlierIfRunning(rangesAliveUntilMillis, aliveUntilMillis);
+    else if (aliveUntilMillis < unit.ownTtlMillis)
+      unit.aliveUntilMillis = earlierIfRunning(unit.aliveUntilMillis, aliveUntilMillis);
   }
 
   private long earlierIfRunning(long soFarMillis, long expireAtMillis) {
