@@ -50,7 +50,7 @@ final class InteractiveCommit implements PrewritePhase.Listener {
     } else if (tx.known().hasConditions()) {
       // Only a prewrite checks conditions, and a client that may only read must not cause one.
       told.accept(new RegionFailure.Conflict());
-    } else if (tx.hasOutlivedRead(this::mayExpire)) {
+    } else if (tx.hasOutlivedRead()) {
       // Its reads would count as of the last one.
       told.accept(home.conflict());
     } else {

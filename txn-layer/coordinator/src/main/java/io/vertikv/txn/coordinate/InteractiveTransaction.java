@@ -252,7 +252,7 @@ final class InteractiveTransaction implements OpenTransaction {
 
   private void runOffLoop() {
     bytesBeforeWorker = tx.bytes();
-    new OffLoopRun(home, tx, running, this::fetchOffLoop).start(() -> {}, failure -> {
+    new OffLoopRun(home, tx, running, this::fetchOffLoop).start(() -> true, failure -> {
       bytesBeforeWorker = -1;
       answer(outcome(failure));
     });

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 final class LoneRun {
   /** A worker reads so many units of the last attempt before it starts. */
   private static final int EARLY_UNITS_MAX = 100;
+  /** Of one attempt on a worker, because of an expiry. Each may lead to other keys. */
+  private static final int RERUNS_MAX = 2;
 
   private final TransactionBatch batch;
   private final Coordinator home;
@@ -33,6 +35,7 @@ final class LoneRun {
   private final Member member;
   private final Stages stages;
   private int runs;
+  private int reruns;
   private List<Bytes> awaited = List.of();
 
   LoneRun(TransactionBatch batch, Member member) {
@@ -127,19 +130,31 @@ final class LoneRun {
     List<Prewrite> plan = new ArrayList<>();
     new OffLoopRun(home, tx, member.operation, this::fetch).start(() -> {
       tx.endMember();
-      if (!batch.needsPrewrite()) return;
+      if (!batch.needsPrewrite()) return !beginsRerun();
       batch.commitBeforeExpiry();
       plan.addAll(PrewritePhase.plan(home, tx, batch.id, unique, _ -> null));
+      return true;
     }, failure -> {
       if (stages.hasWanted()) batch.retries.retryAtOnce();
       else if (failure == OffLoopRun.IMPOSSIBLE) batch.retries.failed(failure);
       else if (failure != null) batch.retries.refused(failure);
       else if (!plan.isEmpty()) batch.prewrite(plan, batch.closures.isEmpty());
-      // Its time has stood still, so a later read may have found what was written after an expiry.
-      else if (tx.hasOutlivedRead(_ -> batch.mayOutliveReads())) batch.retries.retryAfterBackoff(BatchRetries.EXPIRING);
+      else if (tx.hasReadOnAfterExpiry()) batch.retries.retryAfterBackoff(BatchRetries.EXPIRING);
       else new ProofPhase(batch).start();
     });
   }
+
+  /**
+   * On the worker, after a run that wrote nothing. Its time has stood still, so a later read may have found what was written after an expiry. Another run
+   * finds the units here, and so sees one moment however many keys expire meanwhile. Without locks, the sweep would probably spoil that run.
+   */
+  private boolean beginsRerun() {
+    if (!tx.hasReadOnAfterExpiry() || !locksUnits() || reruns++ == RERUNS_MAX) return false;
+    beginRun();
+    return true;
+  }
+
+  private boolean locksUnits() { return member.losses > 0 || !member.onlyReads(); }
 
   private void fetch(Consumer<RegionFailure> then) {
     if (stages.hasWanted()) {
@@ -147,7 +162,7 @@ final class LoneRun {
       then.accept(BatchRetries.CHANGED);
     } else if (tx.missing() != null) {
       batch.scans.bring(tx.missing(), then);
-    } else if (batch.closures.isEmpty() && (member.losses > 0 || !member.onlyReads())) {
+    } else if (batch.closures.isEmpty() && locksUnits()) {
       lockAndRead(tx.access().wanted(), then);
     } else {
       // As in one region, a script that cannot write first tries to keep no writer waiting.

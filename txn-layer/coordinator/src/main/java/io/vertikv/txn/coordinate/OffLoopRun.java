@@ -8,6 +8,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.execute.tx.WorkMemory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -44,21 +45,23 @@ final class OffLoopRun implements RunPlace.Worker {
   }
 
   /**
-   * @param afterRun on the worker, if the operation has run to its end: more work that grows with the transaction
+   * @param afterRun on the worker, if the operation has run to its end: more work that grows with the transaction. False: the operation runs again at the
+   *                 present time, and keeps the worker and all that it has read
    * @param then     on the loop; null: it has
    */
-  void start(Runnable afterRun, Consumer<RegionFailure> then) {
+  void start(BooleanSupplier afterRun, Consumer<RegionFailure> then) {
     home.workers().execute(() -> {
       RegionFailure outcome = run(afterRun);
       home.loop().execute(() -> then.accept(outcome));
     });
   }
 
-  private RegionFailure run(Runnable afterRun) {
+  private RegionFailure run(BooleanSupplier afterRun) {
     try {
       fetch();
-      runOperation();
-      if (failure == null) afterRun.run();
+      do {
+        runOperation();
+      } while (failure == null && !afterRun.getAsBoolean());
       return failure;
     } catch (WorkMemory.Lacking lacking) {
       return lacking.failure();

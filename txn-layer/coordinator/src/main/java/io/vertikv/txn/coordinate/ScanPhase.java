@@ -155,6 +155,7 @@ final class ScanPhase {
   private void take(RegionScan regionScan, int pages) {
     tx.overview().learn(regionScan);
     tx.clock().advance(regionScan.clockMillis());
+    tx.clock().noteFirstRead();
     if (tx.overview().bytes() > ReadUnits.BYTES_MAX) {
       refusal = new RegionFailure.TooLarge(tx.overview().bytes(), ReadUnits.BYTES_MAX);
       return;

@@ -491,7 +491,7 @@ final class TransactionBatch {
     if (home.supports(Feature.BATCH_DEADLINES)) tx.commitBeforeExpiry(_ -> mayOutliveReads());
   }
 
-  boolean mayOutliveReads() { return members.size() == 1 && members.get(0).mayOutliveReads(); }
+  private boolean mayOutliveReads() { return members.size() == 1 && members.get(0).mayOutliveReads(); }
 
   private List<Prewrite> plan(Map<Bytes, List<Participant.Request>> requests) {
     commitBeforeExpiry();

@@ -1,15 +1,15 @@
 package io.vertikv.txn.coordinate;
 
-import io.vertikv.txn.LeaderDuties;
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.put;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.vertikv.store.version.Feature;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.coordinate.joint.JointCommits;
 import io.vertikv.txn.region.DividedRegion;
@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A TTL ends between an operation's run and its commit. No sweep runs, so the key keeps its version. Keys from "m" on lie in the second region. */
 class ExpiringBatchTest {
@@ -272,18 +273,51 @@ class ExpiringBatchTest {
 
   @ParameterizedTest
   @EnumSource(names = {"READ", "WRITE"})
-  void aScriptDoesNotStarveOverKeysThatItOnlyReads(Mode mode) throws IOException {
+  void aSlowScriptThatWritesNothingSeesOneMomentHoweverManyKeysExpire(Mode mode) throws IOException {
+    begin(new TestReplicas(folder));
+    List<String> keys = staggeredKeys();
+    List<String> reports = List.of("x", "y", "z");
+    int[] runs = {0};
+    TestOperation script = script(mode, tx -> {
+      // A key that an earlier attempt has read would be locked from the start.
+      String late = reports.get(Math.min(runs[0]++, reports.size() - 1));
+      long alive = keys.stream().filter(key -> isAlive(tx, key)).count();
+      workers.compute(SLOW_MILLIS);
+      byte[] report = tx.get(bytes(late));
+      return report == null || alive + Long.parseLong(new String(report, UTF_8)) <= keys.size();
+    });
+    // Another client reports each key that it has found expired.
+    for (int expired = 0; !script.isDone(); loop.elapse(50)) {
+      if (findsAlive(keys.get(expired)).equals(true)) continue;
+      expired++;
+      for (String report : reports) regions.submitTo(bytes(report), put(report, String.valueOf(expired)));
+    }
+    assertEquals(true, result(script));
+    assertEquals(reports.size() + 1, runs[0]);
+  }
+
+  @Test
+  void aSlowScriptThatHasReadAllItsKeysBeforeAnExpiryRunsOnce() throws IOException {
+    begin(new TestReplicas(folder));
+    assertEquals(true, result(slow(tx -> isAlive(tx, "a"))));
+  }
+
+  @Test
+  void aSlowScriptThatWritesDoesNotStarveOverKeysThatItOnlyReads() throws IOException {
     begin(new TestReplicas(folder));
     List<String> keys = staggeredKeys();
     int[] attempts = {0};
-    result(script(mode, tx -> {
+    result(slow(tx -> {
       attempts[0]++;
-      long alive = keys.stream().filter(key -> isAlive(tx, key)).count();
-      if (mode == Mode.WRITE) tx.put(bytes("z"), bytes(String.valueOf(alive)));
-      workers.compute(SLOW_MILLIS);
-      return alive;
+      return writeCountOfLiving(tx, keys);
     }));
     assertEquals(3, attempts[0]);
+  }
+
+  private static long writeCountOfLiving(Tx tx, List<String> keys) {
+    long alive = keys.stream().filter(key -> isAlive(tx, key)).count();
+    tx.put(bytes("z"), bytes(String.valueOf(alive)));
+    return alive;
   }
 
   @Test

@@ -28,6 +28,8 @@ public final class GatheredClock {
   private long deadlineMillis;
   /** The last moment at which all rows are alive on whose TTLs the commit rests. */
   private long aliveUntilMillis = NEVER;
+  /** When it last read a unit for the first time, or scanned a region. */
+  private long lastFirstReadMillis;
   private boolean frozen;
   /** What {@link #nowMillis} was when the run off the loop started: it must not change within a run. */
   private long frozenMillis;
@@ -98,6 +100,13 @@ public final class GatheredClock {
     advance(reading.clockMillis());
     learnUniqueId(reading.uniqueId());
   }
+
+  /** After it has taken up the time of a reading or scan that has brought something new. */
+  public void noteFirstRead() {
+    lastFirstReadMillis = nowMillis;
+  }
+
+  long lastFirstReadMillis() { return lastFirstReadMillis; }
 
   /** @param id the greatest that a region has given out */
   void learnUniqueId(long id) {

@@ -195,9 +195,14 @@ public final class GatheredTx extends BufferedTx {
     clock.commitWhileAlive(millis);
   }
 
-  /** True if a row that it has read alive has expired by the latest time that it knows. @param excused units that do not count */
-  public boolean hasOutlivedRead(Predicate<byte[]> excused) {
-    return access.aliveUntilMillis(excused) < clock.nowMillis();
+  /** True if a row that it has read alive has expired by the latest time that it knows. */
+  public boolean hasOutlivedRead() {
+    return access.aliveUntilMillis(_ -> false) < clock.nowMillis();
+  }
+
+  /** After a run during which its time stood still: true if it has read a unit for the first time when a row that it took for alive had expired. */
+  public boolean hasReadOnAfterExpiry() {
+    return access.aliveUntilMillis(_ -> false) < clock.lastFirstReadMillis();
   }
 
   @Override

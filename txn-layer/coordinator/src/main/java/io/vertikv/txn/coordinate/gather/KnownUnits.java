@@ -191,6 +191,7 @@ public final class KnownUnits {
    */
   public boolean learn(ReadUnits reading, boolean quiet) {
     boolean same = true;
+    boolean anyNew = false;
     readings++;
     for (ReadUnits.Seen seen : reading.seen()) {
       long bytes = bytesOf(seen);
@@ -200,6 +201,7 @@ public final class KnownUnits {
       GatheredUnit unit = known.computeIfAbsent(start, _ -> new GatheredUnit(seen.unit()));
       if (unit.value != null) cachedBytes -= unit.value.length;
       cached.add(unit);
+      anyNew |= unit.reading == 0;
       // Rows may be read on a worker, which does not know when an absent key was deleted. The comparison at the end is made on the loop.
       boolean staysAbsent = unit.reading != 0 && !unit.there() && seen.value() == null && seen.rows() != null
           && seen.version().commitTs() == 0;
@@ -228,6 +230,7 @@ public final class KnownUnits {
       unit.rows.learn(seen.covered(), seen.rows());
     }
     clock.learn(reading);
+    if (anyNew) clock.noteFirstRead();
     return same;
   }
 
