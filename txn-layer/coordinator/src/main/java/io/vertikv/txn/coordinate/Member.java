@@ -35,8 +35,10 @@ final class Member {
   private static final int SHARED_LOCK_WAITS_MAX = 3;
   /** After leaving so many batches for busy units, a member waits for its locks alone, so that other nodes cannot starve it. */
   static final int POSTPONEMENTS_MAX = 5;
-  /** After so many, it may outlive the keys that it has read, so that a long operation on many TTLs does not starve. */
+  /** After so many, it avoids the next such loss: see {@link #mayOutliveReads} and {@link #awaitsExpiryWithin}. */
   private static final int EXPIRED_ATTEMPTS_MAX = 2;
+  /** It keeps other writers from its keys while it waits for an expiry. */
+  private static final long EXPIRY_WAIT_MILLIS_MAX = 1_000;
   private static final int BREAKABLE_LOSSES_MAX = 8;
   /** One attempt of a script, or of any run off the loop, may outlast all patience, so time alone does not end it. */
   private static final int SLOW_ATTEMPTS_MIN = 16;
@@ -70,6 +72,8 @@ final class Member {
   int losses;
   /** The attempts without other members that it has lost because a TTL ended. */
   int expiredAttempts;
+  /** The least time that it has waited for the refusal of a late prewrite, up to {@link #EXPIRY_WAIT_MILLIS_MAX}. */
+  private long lateCommitMillis = EXPIRY_WAIT_MILLIS_MAX;
   /** How often the member has waited with others for a late lock, and has then begun again. */
   int sharedLockWaits;
   /** Its units have not fitted into one reading. */
@@ -141,7 +145,20 @@ final class Member {
 
   boolean locksAll() { return losses >= LOSSES_MAX; }
 
-  boolean mayOutliveReads() { return expiredAttempts >= EXPIRED_ATTEMPTS_MAX; }
+  /** After its run: true if it may commit when keys that it has read have expired, because it would probably starve otherwise. */
+  boolean mayOutliveReads() {
+    return expiredAttempts >= EXPIRED_ATTEMPTS_MAX && (place == Place.WORKER || footprint.hasManyTtls());
+  }
+
+  void noteLateCommit(long tookMillis) { lateCommitMillis = Math.min(lateCommitMillis, tookMillis); }
+
+  /**
+   * After its run: a TTL that ends within so many milliseconds would end before the commit, and it waits for that under its locks. If it released them,
+   * another client could renew the TTL before each attempt.
+   */
+  long awaitsExpiryWithin() {
+    return expiredAttempts < EXPIRED_ATTEMPTS_MAX || mayOutliveReads() ? 0 : lateCommitMillis;
+  }
 
   /** The member leaves its batch, because another transaction has one of its units. */
   void noteBusyUnit() {

@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -452,10 +453,27 @@ final class TransactionBatch {
 
   /** Commits or proves the runs, once all members have run to their ends. */
   void finishRuns() {
+    if (runsAgainAfterExpiry()) return;
     Map<Bytes, List<Participant.Request>> requests = holdAnchors();
     if (tx.access().isBlind() && !(tx.regions().isEmpty() && tx.access().onlyWrotePlainValues(tx))) readAndRun();
     else if (needsPrewrite()) prewrite(plan(requests), false);
     else new ProofPhase(this).start();
+  }
+
+  /** See {@link Member#awaitsExpiryWithin}. False: the runs stand. */
+  private boolean runsAgainAfterExpiry() {
+    Member member = members.get(0);
+    long withinMillis = members.size() == 1 ? member.awaitsExpiryWithin() : 0;
+    if (withinMillis == 0 || !needsPrewrite() || member.isLate(home.loop().nanoTime())) return false;
+    long expiredMillis = tx.aliveUntilMillis() + 1;
+    long leftMillis = Math.max(0, expiredMillis - tx.nowMillis());
+    if (leftMillis > withinMillis) return false;
+    home.loop().schedule(leftMillis, () -> {
+      tx.clock().advance(expiredMillis);
+      runs = null;
+      run();
+    });
+    return true;
   }
 
   /** A member that publishes what it has read must hold its units like a writer, or a later writer's message could come first. */
@@ -536,6 +554,7 @@ final class TransactionBatch {
     private final List<Prewrite> plan;
     /** The batch's claim after the commit, through which later batches take its units; null: none does. */
     private Claim committedClaim;
+    private final long sentNanos = home.loop().nanoTime();
     private int refusals;
     private boolean missedDeadline;
 
@@ -624,6 +643,8 @@ final class TransactionBatch {
         home.scheduler().window().lost(members.size());
         if (tried == null && home.triesLocks(members.size())) home.readOnlyUnits().learnFrom(tx.known().touched());
       }
+      if (missedDeadline)
+        members.get(0).noteLateCommit(TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - sentNanos));
       if (conflict) retries.retryAfterBackoff(BatchRetries.CONTENDED);
       else retries.retryAfterBackoff(missedDeadline ? BatchRetries.EXPIRING : BatchRetries.REFUSED);
     }

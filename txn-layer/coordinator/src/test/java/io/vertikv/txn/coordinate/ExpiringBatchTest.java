@@ -320,6 +320,47 @@ class ExpiringBatchTest {
     return alive;
   }
 
+  private void delayNextPrewrites(long millis) {
+    regions.delay("Prewrite");
+    loop.elapse(millis);
+    regions.deliverDelayed();
+  }
+
+  @Test
+  void aBlockWithFewTtlsDoesNotOutliveThemAfterAnyNumberOfAttempts() throws IOException {
+    begin(new TestReplicas(folder));
+    List<String> keys = List.of("b", "c", "d", "e");
+    for (int i = 0; i < keys.size(); i++) putExpiring(keys.get(i), 50 + 100 * i);
+    TestOperation block = block(tx -> writeCountOfLiving(tx, keys));
+    for (int attempt = 0; attempt < 3; attempt++) delayNextPrewrites(100);
+    long alive = keys.stream().filter(key -> findsAlive(key).equals(true)).count();
+    assertEquals(alive, result(block));
+  }
+
+  @Test
+  void aBlockWithManyTtlsDoesNotStarve() throws IOException {
+    begin(new TestReplicas(folder));
+    List<String> keys = staggeredKeys();
+    TestOperation block = block(tx -> writeCountOfLiving(tx, keys));
+    for (int attempt = 0; attempt < 3; attempt++) delayNextPrewrites(SLOW_MILLIS);
+    result(block);
+    assertEquals(2, regions.counters.rolledBack.sum());
+  }
+
+  @Test
+  void aBlockDoesNotStarveOverARenewedTtlThatIsShorterThanItsCommit() throws IOException {
+    begin(new TestReplicas(folder));
+    putExpiring("a", 80);
+    TestOperation block = block(tx -> writeCountOfLiving(tx, List.of("a")));
+    for (int attempt = 0; attempt < 2; attempt++) {
+      delayNextPrewrites(100);
+      putExpiring("a", 80);
+    }
+    delayNextPrewrites(100);
+    assertEquals(0L, result(block));
+    assertEquals(2, regions.counters.rolledBack.sum());
+  }
+
   @Test
   void aTtlThatTheBlockHasSetItselfCostsNoAttempt() throws IOException {
     begin(new TestReplicas(folder));

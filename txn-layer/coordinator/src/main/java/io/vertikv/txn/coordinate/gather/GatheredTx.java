@@ -195,14 +195,19 @@ public final class GatheredTx extends BufferedTx {
     clock.commitWhileAlive(millis);
   }
 
+  /** The last moment at which all rows are alive that it has read alive. */
+  public long aliveUntilMillis() {
+    return access.aliveUntilMillis(_ -> false);
+  }
+
   /** True if a row that it has read alive has expired by the latest time that it knows. */
   public boolean hasOutlivedRead() {
-    return access.aliveUntilMillis(_ -> false) < clock.nowMillis();
+    return aliveUntilMillis() < clock.nowMillis();
   }
 
   /** After a run during which its time stood still: true if it has read a unit for the first time when a row that it took for alive had expired. */
   public boolean hasReadOnAfterExpiry() {
-    return access.aliveUntilMillis(_ -> false) < clock.lastFirstReadMillis();
+    return aliveUntilMillis() < clock.lastFirstReadMillis();
   }
 
   @Override

@@ -2,11 +2,16 @@ package io.vertikv.txn.coordinate.gather;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What one run of a member has touched in its batch's {@link GatheredTx}, and how that was before the run. */
 public final class RunFootprint {
+  /** Each may cost an attempt. */
+  private static final int FEW_TTLS_MAX = 8;
+
   public final int savepoint;
   public final int following;
   final long uniqueIds;
@@ -17,6 +22,8 @@ public final class RunFootprint {
   public final Map<GatheredUnit, byte[]> awaitedWrites = new HashMap<>(0);
   /** How many guessed units it has touched. */
   public int guesses;
+  /** The ends of the running TTLs that it has read, as far as needed for {@link #hasManyTtls}. */
+  private final Set<Long> ttlEnds = new HashSet<>(0);
   /** Once the run has ended: whether it has left writes, and the end of its tasks. */
   public boolean wrote;
   int followingEnd;
@@ -41,6 +48,13 @@ public final class RunFootprint {
     unit.lastWriter = this;
     unit.writers++;
     written.add(unit);
+  }
+
+  void noteTtl(long expireAtMillis) { if (!hasManyTtls()) ttlEnds.add(expireAtMillis); }
+
+  /** True if one of the TTLs that it has read may end during each of its attempts. */
+  public boolean hasManyTtls() {
+    return ttlEnds.size() > FEW_TTLS_MAX;
   }
 
   boolean followsWriterOf(GatheredUnit unit) { return unit.writers > (unit.lastWriter == this ? 1 : 0); }

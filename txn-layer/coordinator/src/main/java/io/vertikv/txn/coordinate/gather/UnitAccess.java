@@ -221,29 +221,30 @@ public final class UnitAccess {
 
   /** @param first the value under the unit's first key */
   private void noteRead(GatheredUnit unit, byte[] first, byte[] key, byte[] row) {
-    unit.aliveUntilMillis = earlierIfRunning(unit.aliveUntilMillis, units.expireAtMillis(unit.start, first, key, row));
+    unit.aliveUntilMillis = noteTtl(unit.aliveUntilMillis, units.expireAtMillis(unit.start, first, key, row));
   }
 
   /** A TTL that the transaction has set itself does not count: it would end anew in each attempt. */
   void reliesOnTtl(byte[] start, long aliveUntilMillis) {
     if (ignoringTtls > 0) return;
     GatheredUnit unit = known.get(Bytes.of(start));
-    if (unit == null) rangesAliveUntilMillis = earlierIfRunning(rangesAliveUntilMillis, aliveUntilMillis);
+    if (unit == null) rangesAliveUntilMillis = noteTtl(rangesAliveUntilMillis, aliveUntilMillis);
     else if (aliveUntilMillis < unit.ownTtlMillis)
-      unit.aliveUntilMillis = earlierIfRunning(unit.aliveUntilMillis, aliveUntilMillis);
+      unit.aliveUntilMillis = noteTtl(unit.aliveUntilMillis, aliveUntilMillis);
   }
 
-  private long earlierIfRunning(long soFarMillis, long expireAtMillis) {
-    return expireAtMillis != 0 && expireAtMillis >= clock.nowMillis()
-        ? Math.min(soFarMillis, expireAtMillis)
-        : soFarMillis;
+  /** Returns the earlier of the two ends, unless the TTL is not running. */
+  private long noteTtl(long soFarMillis, long expireAtMillis) {
+    if (expireAtMillis == 0 || expireAtMillis < clock.nowMillis()) return soFarMillis;
+    if (footprint != null) footprint.noteTtl(expireAtMillis);
+    return Math.min(soFarMillis, expireAtMillis);
   }
 
   /** Returns a cursor over the same rows of a range read that notes their TTLs. */
   Cursor notingTtls(Cursor ofRange) {
     return new NotingCursor(ofRange, (key, row) -> {
       if (Arrays.equals(units.startOf(key), key))
-        rangesAliveUntilMillis = earlierIfRunning(rangesAliveUntilMillis, units.expireAtMillis(key, row, key, row));
+        rangesAliveUntilMillis = noteTtl(rangesAliveUntilMillis, units.expireAtMillis(key, row, key, row));
     });
   }
 
