@@ -506,10 +506,10 @@ final class TransactionBatch {
 
   /** Before the prewrites are planned, on the thread that has the transaction. */
   void commitBeforeExpiry() {
-    if (home.supports(Feature.BATCH_DEADLINES)) tx.commitBeforeExpiry(_ -> mayOutliveReads());
+    if (!home.supports(Feature.BATCH_DEADLINES)) return;
+    if (members.size() == 1 && members.get(0).mayOutliveReads()) tx.commitWithoutRevival();
+    else tx.commitBeforeExpiry(_ -> false);
   }
-
-  private boolean mayOutliveReads() { return members.size() == 1 && members.get(0).mayOutliveReads(); }
 
   private List<Prewrite> plan(Map<Bytes, List<Participant.Request>> requests) {
     commitBeforeExpiry();

@@ -190,9 +190,18 @@ public final class GatheredTx extends BufferedTx {
    * @param excused units whose TTLs count only if the transaction removes or extends them
    */
   public void commitBeforeExpiry(Predicate<byte[]> excused) {
-    long millis = access.aliveUntilMillis(excused);
+    clock.commitWhileAlive(Math.min(access.aliveUntilMillis(excused), outlastedMillis()));
+  }
+
+  /** As {@link #commitBeforeExpiry}, with all units and listed keys excused. */
+  public void commitWithoutRevival() {
+    clock.commitWhileAlive(outlastedMillis());
+  }
+
+  private long outlastedMillis() {
+    long millis = GatheredClock.NEVER;
     for (GatheredUnit unit : known.all()) if (unit.written) millis = Math.min(millis, unit.outlastedMillis);
-    clock.commitWhileAlive(millis);
+    return millis;
   }
 
   /** The last moment at which all rows are alive that it has read alive. */
