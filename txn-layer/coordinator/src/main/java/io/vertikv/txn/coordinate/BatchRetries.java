@@ -98,13 +98,13 @@ final class BatchRetries {
     int losses = members.get(0).losses;
     batch.endBeforeRetry();
     List<MemberPipeline> left = members.fail(member -> {
+      if (reason == EXPIRING && size == 1) member.noteExpiredAttempt(nowNanos + home.patienceNanos());
       // The conflicts of shared batches fail a member only after an attempt alone and with all its locks, however long those batches took.
       boolean goesOn = (reason == CONTENDED || reason == CHANGED || reason == EXPIRING)
           && member.place == Member.Place.SHARED
           && !(size == 1 && member.locksAll());
       if (member.isLate(nowNanos) && !goesOn) return reason;
       member.losses++;
-      if (reason == EXPIRING && size == 1) member.expiredAttempts++;
       if (size > 1) member.batchMax = member.onlyReads() && member.locksAll() ? 1 : size / 2;
       return null;
     });

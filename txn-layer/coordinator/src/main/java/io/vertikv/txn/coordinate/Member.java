@@ -71,7 +71,7 @@ final class Member {
   int batchMax = Integer.MAX_VALUE;
   int losses;
   /** The attempts without other members that it has lost because a TTL ended. */
-  int expiredAttempts;
+  private int expiredAttempts;
   /** The least time that it has waited for the refusal of a late prewrite, up to {@link #EXPIRY_WAIT_MILLIS_MAX}. */
   private long lateCommitMillis = EXPIRY_WAIT_MILLIS_MAX;
   /** How often the member has waited with others for a late lock, and has then begun again. */
@@ -144,6 +144,11 @@ final class Member {
   }
 
   boolean locksAll() { return losses >= LOSSES_MAX; }
+
+  /** The first such losses do not use up its time, or a large operation would fail before the attempt that can succeed. */
+  void noteExpiredAttempt(long laterDeadlineNanos) {
+    if (++expiredAttempts <= EXPIRED_ATTEMPTS_MAX) deadlineNanos = laterDeadlineNanos;
+  }
 
   /** After its run: true if it may commit when keys that it has read have expired, because it would probably starve otherwise. */
   boolean mayOutliveReads() {

@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -345,6 +346,18 @@ class ExpiringBatchTest {
     for (int attempt = 0; attempt < 3; attempt++) delayNextPrewrites(SLOW_MILLIS);
     result(block);
     assertEquals(2, regions.counters.rolledBack.sum());
+  }
+
+  /** With so many keys it has a batch of its own, which time alone ends. */
+  @Test
+  void theAttemptsThatPrecedeTheExceptionDoNotUseUpTheTimeOfALargeBlock() throws IOException {
+    begin(new TestReplicas(folder));
+    List<String> keys = staggeredKeys();
+    TestOperation block = start(Mode.WRITE, Set.of(), tx -> writeCountOfLiving(tx, keys),
+        IntStream.range(0, 300).mapToObj(i -> "b" + i).toArray(String[]::new));
+    long attemptMillis = TimeUnit.NANOSECONDS.toMillis(DividedRegion.PATIENCE_NANOS) * 11 / 20;
+    for (int attempt = 0; attempt < 2; attempt++) delayNextPrewrites(attemptMillis);
+    result(block);
   }
 
   @Test
