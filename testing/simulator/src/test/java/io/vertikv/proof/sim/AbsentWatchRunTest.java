@@ -52,6 +52,9 @@ class AbsentWatchRunTest {
     WORKER("MULTI;" + Path.WORKER.block + ";EXEC"),
     TWO_REGIONS("MULTI;SET a 1;SET b 1;DEL a;EXEC"),
     OPEN("BEGIN;DEL a;SET a 1;DEL a;COMMIT"),
+    SNAPSHOT("BEGIN SNAPSHOT;SET a 1;SET b 1;DEL a;COMMIT"),
+    RENAMED("MULTI;HSETEX a EX 100 FIELDS 1 f v;RENAME a b;EXEC"),
+    AFTER_FLUSH("MULTI;FLUSHALL;SET a 1;DEL a;EXEC"),
     DELEGATED("REPLAY copy  done 0 3 SET a 1 0 2 DEL a 0 3 SET b 1"),
     FLUSH("MULTI;SET a 1;FLUSHALL;EXEC"),
     DELETE_AND_FLUSH("MULTI;SET a 1;DEL a;FLUSHDB;EXEC");
@@ -163,6 +166,14 @@ class AbsentWatchRunTest {
     Pipeline watcher = watch("a");
     run(visit);
     assertEquals(ABORTED, exec(watcher, Path.ONE_REGION));
+  }
+
+  @Test
+  void aKeyThatCameAndWentBehindARolledBackSavepointDoesNotAbortTheBlock() {
+    Pipeline watcher = watch("a");
+    quiet.send(STORE, List.of("BEGIN;SET b 1;SAVEPOINT s;SET a 1;DEL a;ROLLBACK TO s;COMMIT".split(";"))).await();
+    assertEquals(new WireReply.Text("1"), quiet.ask(STORE, "GET b"));
+    assertInstanceOf(WireReply.Items.class, exec(watcher, Path.ONE_REGION));
   }
 
   @Test
