@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,6 +10,7 @@ import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.ClusterSize;
 import io.vertikv.proof.sim.profile.Hardware;
 import io.vertikv.proof.wire.WireReply;
+import io.vertikv.redis.type.Key;
 import io.vertikv.txn.route.RouteConfig;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,11 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Operations on many or all keys while keys expire, on distant stores. */
+/** Operations over several regions while keys expire, on distant stores. */
 class ExpiringScanRunTest {
   private static final long STORE = 1;
   private static final int DISTANCE_MILLIS = 20;
   private static final int KEYS = 400;
+  private static final byte[] HOT = new Key(0, "a".getBytes(UTF_8)).header();
   /** Takes seconds, since it reads one key after the other. */
   private static final String SLOW_READS = "for\ti=1,200\tdo\tredis.call('GET','slow'..i)end\t";
 
@@ -55,11 +58,41 @@ class ExpiringScanRunTest {
       "EVAL local\tn=#redis.call('KEYS','*')" + SLOW_READS + "return\tn 0"})
   void workGoesOnWhileKeysExpireAllTheTime(String commands) {
     quiet.send(STORE, IntStream.range(0, KEYS).mapToObj(i -> "SET k" + i + " 1 PX " + (1 + 25 * i)).toList()).await();
-    assertSucceeds(commands.formatted(IntStream.range(0, KEYS).mapToObj(i -> "k" + i).collect(Collectors.joining(" "))));
+    assertSucceeds(
+        commands.formatted(IntStream.range(0, KEYS).mapToObj(i -> "k" + i).collect(Collectors.joining(" "))));
   }
 
-  private void assertSucceeds(String commands) {
-    for (WireReply reply : quiet.send(STORE, List.of(commands.split(";"))).await())
-      assertFalse(reply instanceof WireReply.Failure, reply::toString);
+  /** The first sets the TTL when its window begins, and the second renews it with each call. Keys a and b lie in two regions. */
+  @ParameterizedTest
+  @ValueSource(strings = {"n==1", "true"})
+  void aRateLimiterGoesOnWithAWindowAsShortAsACommit(String setsTtl) {
+    String script = "EVAL local\tn=redis.call('INCR','a')if\t" + setsTtl
+        + "\tthen\tredis.call('PEXPIRE','a',30)end\treturn\tredis.call('INCR','b') 2 a b";
+    int rounds = 10;
+    for (int round = 0; round < rounds; round++) {
+      IntStream.rangeClosed(1, QuietCluster.STORES).mapToObj(store -> quiet.send(store, List.of(script))).toList()
+          .forEach(sent -> assertSucceeds(sent));
+    }
+    assertEquals(new WireReply.Text(String.valueOf(rounds * QuietCluster.STORES)), quiet.ask(STORE, "GET b"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 25, 40, 70})
+  void aBlockGoesOnBesideAHotKeyWhoseTtlIsRenewed(int ttlMillis) {
+    for (int store = 1; store <= QuietCluster.STORES; store++) {
+      Pipeline renewer = quiet.send(quiet.leaderOf(HOT).store().id(), List.of());
+      Pipeline block = quiet.send(store, List.of("MULTI", "GET a", "INCR b", "EXEC"));
+      while (!block.isAnswered()) {
+        if (renewer.isAnswered()) renewer.append(List.of("SET a 1 PX " + ttlMillis));
+        quiet.pass(5);
+      }
+      assertSucceeds(block);
+    }
+  }
+
+  private void assertSucceeds(String commands) { assertSucceeds(quiet.send(STORE, List.of(commands.split(";")))); }
+
+  private static void assertSucceeds(Pipeline sent) {
+    for (WireReply reply : sent.await()) assertFalse(reply instanceof WireReply.Failure, reply::toString);
   }
 }
