@@ -19,7 +19,9 @@ import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
@@ -30,14 +32,20 @@ import java.util.function.Supplier;
  * A region over its Raft group.
  *
  * <p>A peer whose log is behind by more than {@link #LAG_MAX} entries, that does not answer, or that is being sent a snapshot is
- * reported as pending. So is one that a hand-over has not brought up to date, for as long as it lacks what was committed a
- * report ago. Down are only those whose own stores have put them out of service: how long one may be silent is for placement to judge.
+ * reported as pending. So is one that a hand-over has not brought up to date, for as long as it lacks what was committed a report ago.
+ * Down are only those whose own stores have put them out of service: how long one may be silent is for placement to judge.
  */
 public final class RaftRegion implements RegionReplica {
   static final long LAG_MAX = 512;
   /** A few entries may be large, and a peer that catches up at a limited rate should not be given the leadership. */
   private static final long BACKLOG_BYTES_MAX = 128 << 10;
   private static final String NOT_LEADER = "refused: this store does not lead the region";
+
+  /**
+   * @param owedIndex the commit index at the hand-over, or at the last report in which the peer lagged
+   * @param lags      a further order has found the peer without that entry
+   */
+  private record Successor(long owedIndex, boolean lags) {}
 
   private final Supplier<Region> region;
   private final RaftGroup group;
@@ -48,11 +56,8 @@ public final class RaftRegion implements RegionReplica {
   private final FlowMeter flow;
   private final RegionSplitter splitter;
   private final LongFunction<String> merger;
-  /** The peer of the last hand-over; 0: none. */
-  private long successor;
-  /** The commit index at that hand-over, or at the last report in which the successor lagged. */
-  private long owedIndex;
-  private boolean successorLags;
+  /** By peer: the targets of hand-overs, until a report finds that they have caught up. */
+  private final Map<Long, Successor> successors = new HashMap<>();
 
   /**
    * @param region as it is now, but for its membership, which is the group's
@@ -105,12 +110,13 @@ public final class RaftRegion implements RegionReplica {
     RaftStatus status = group.status();
     Set<Long> broken = group.brokenPeers();
     List<Long> pending = new ArrayList<>();
-    successorLags = successorLags && !successorHas(owedIndex);
-    if (successorLags) owedIndex = status.commitIndex();
+    successors.entrySet().removeIf(each -> !lacks(status, each.getKey(), each.getValue().owedIndex));
+    successors.replaceAll((_, last) -> last.lags ? new Successor(status.commitIndex(), true) : last);
     for (RaftStatus.PeerStatus peer : status.peers()) {
+      Successor successor = successors.get(peer.peer());
       boolean follows = peer.active() && peer.state() == ProgressState.REPLICATING
           && status.commitIndex() - peer.matched() <= LAG_MAX && group.backlogBytes(peer) <= BACKLOG_BYTES_MAX
-          && !(successorLags && peer.peer() == successor);
+          && (successor == null || !successor.lags);
       if (peer.peer() != group.peer() && !follows && !broken.contains(peer.peer())) pending.add(peer.peer());
     }
     return pending.isEmpty() && broken.isEmpty() ? PeerHealth.GOOD : new PeerHealth(List.copyOf(broken), pending);
@@ -175,19 +181,18 @@ public final class RaftRegion implements RegionReplica {
     // A store with a blocked home loop cannot tell placement so, and its replicas on other loops keep up but could not serve.
     if (!progresses.test(group.addresses().storeOf(transfer.peer()))) return "not now: its store is stalled or silent";
     // Each try stops the region's writes.
-    if (transfer.peer() == successor && !successorHas(owedIndex)) {
-      successorLags = true;
+    Successor last = successors.get(transfer.peer());
+    if (last != null && lacks(group.status(), transfer.peer(), last.owedIndex)) {
+      successors.put(transfer.peer(), new Successor(last.owedIndex, true));
       return "not now: it has not caught up since the last order";
     }
     if (!handOver.to(transfer.peer())) return "not now";
-    successor = transfer.peer();
-    successorLags = false;
-    owedIndex = group.commitIndex();
+    successors.put(transfer.peer(), new Successor(group.commitIndex(), false));
     return "leadership is handed over";
   }
 
-  private boolean successorHas(long index) {
-    return group.status().peers().stream().anyMatch(peer -> peer.peer() == successor && peer.matched() >= index);
+  private static boolean lacks(RaftStatus status, long peer, long index) {
+    return status.peers().stream().anyMatch(each -> each.peer() == peer && each.matched() < index);
   }
 
   private String proposed(List<PeerChange> changes, PeerAddresses after) {

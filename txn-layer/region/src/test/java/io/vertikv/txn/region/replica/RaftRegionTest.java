@@ -1,12 +1,13 @@
 package io.vertikv.txn.region.replica;
 
-import io.vertikv.placement.report.RegionSize;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.host.RaftRegion;
 import io.vertikv.placement.operator.Step;
+import io.vertikv.placement.report.PeerHealth;
+import io.vertikv.placement.report.RegionSize;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.group.GroupMembers;
 import io.vertikv.txn.region.TestReplica;
@@ -104,5 +105,25 @@ class RaftRegionTest {
     assertIgnored("refused: the peers are others", new Step.EnterJoint(NEW_PEER, NEW_PEER + 1));
     assertIgnored("refused: it does not vote", new Step.TransferLeader(NEW_PEER));
     assertIgnored("it leads already", new Step.TransferLeader(leader.store));
+  }
+
+  /** Among five voters, placement would otherwise choose two that lag in turn, and never a third. */
+  @Test
+  void aSuccessorThatLagsStaysPendingWhileAnotherIsTried() {
+    RaftRegion region = new RaftRegion(leader.region::region, leader.group, null, _ -> true, _ -> true,
+        () -> new RegionSize(0, 0), null, null, null);
+    Step transfer = new Step.TransferLeader(follower.store);
+    replicas.holds = message -> message.toPeer() == follower.store || message.toPeer() == NEW_PEER;
+    obey(new Step.AddLearner(NEW_PEER, NEW_STORE));
+    replicas.loop.elapse(COMMIT_MILLIS);
+    region.obey(transfer);
+    region.obey(transfer);
+
+    long other = replicas.others(leader).getLast().store;
+    assertEquals("leadership is handed over", region.obey(new Step.TransferLeader(other)));
+    PeerHealth health = region.report().orElseThrow().health();
+    assertFalse(health.good(follower.store));
+    assertTrue(health.good(other));
+    assertEquals("not now: it has not caught up since the last order", region.obey(transfer));
   }
 }
