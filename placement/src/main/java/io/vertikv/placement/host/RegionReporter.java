@@ -2,6 +2,7 @@ package io.vertikv.placement.host;
 
 import io.vertikv.placement.driver.RegionAnswer;
 import io.vertikv.placement.operator.Order;
+import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.version.ClusterVersion;
@@ -181,6 +182,8 @@ public final class RegionReporter {
       RegionReplica region = regions.find(order.region());
       if (region == null || !region.epoch().equals(order.epoch())) continue;
       String doing = region.obey(order.step());
+      // The order may have found that the successor lags, which is no event in an idle region.
+      if (order.step() instanceof Step.TransferLeader) changed.add(order.region());
       LOG.info("operator {} on region {}: {}: {}", order.operator(), order.region(), order.step().text(), doing);
     }
   }

@@ -328,7 +328,9 @@ final class HostedCluster {
           if (!repeated) peers = change.after(peers).afterJoint();
         }
         case Step.TransferLeader transfer -> {
-          leads = peers.at(peers.positionOf(transfer.peer())).store();
+          long successor = peers.at(peers.positionOf(transfer.peer())).store();
+          if (lagging.contains(successor)) return "not now";
+          leads = successor;
           term++;
         }
         case Step.Split _, Step.MergeInto _, Step.AcceptMerge _ -> throw new AssertionError(step);

@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.driver.RegionAnswer;
 import io.vertikv.placement.driver.RegionCondition;
+import io.vertikv.placement.operator.Order;
+import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.ClusterVersion;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,5 +125,27 @@ class RegionReporterTest {
     node.up = true;
     cluster.seconds(15);
     assertEquals(List.of(), silent());
+  }
+
+  @Test
+  void anIdleRegionIsLookedAtAfterATransferBecauseItsSuccessorMayHaveTurnedOutToLag() {
+    List<Long> pending = new ArrayList<>();
+    RegionReporter reporter = new RegionReporter(node.loop, new RegionReporter.Regions() {
+      @Override
+      public List<Long> ids() { return List.of(HostedCluster.REGION); }
+
+      @Override
+      public RegionReplica find(long id) { return node; }
+    }, ClusterVersion.newest(), (regions, done) -> {
+      pending.addAll(regions.reports().getFirst().health().pending());
+      done.accept(new PlacementAnswer.OfRegions(1, List.of(RegionAnswer.NOTHING)));
+    });
+    reporter.everySecond(1);
+    long successor = HostedCluster.peerOn(HostedCluster.REGION, 2);
+    cluster.lagging.add(2L);
+    reporter.obey(List.of(new Order(1, HostedCluster.REGION, node.epoch(), 1, new Step.TransferLeader(successor))));
+    reporter.everySecond(1);
+    assertEquals(1, cluster.leads);
+    assertEquals(List.of(successor), pending);
   }
 }
