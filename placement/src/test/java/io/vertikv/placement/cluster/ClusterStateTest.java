@@ -3,6 +3,7 @@ package io.vertikv.placement.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -278,5 +279,15 @@ class ClusterStateTest {
     assertEquals(List.of("hot-load-min", "query-cost-bytes", "split-region-bytes", "split-load", "merge-region-bytes"),
         Arrays.stream(PlacementSetting.values()).filter(PlacementSetting::isSize).map(PlacementSetting::label)
             .toList());
+  }
+
+  @Test
+  void settingsOfOneVersionDifferByValuesLevelsAndPausedSchedulers() {
+    PlacementConfig first = PlacementConfig.STANDARD;
+    PlacementConfig same = first.with(Map.of());
+    assertEquals(same, first.with(Map.of()));
+    for (PlacementConfig other : List.of(first.with(PlacementSetting.REPLICAS, 5), first.withLevels(List.of("room")),
+        first.with(SchedulerName.SPLIT, false)))
+      assertNotEquals(same, other);
   }
 }

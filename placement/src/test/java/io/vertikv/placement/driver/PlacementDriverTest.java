@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.placement.SmallCluster;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.CommandResult;
@@ -15,7 +16,9 @@ import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.Versions;
 import io.vertikv.placement.operator.AddOutcome;
+import io.vertikv.placement.operator.Operator;
 import io.vertikv.placement.operator.OperatorGoal;
+import io.vertikv.placement.operator.OperatorKind;
 import io.vertikv.placement.operator.OperatorStatus;
 import io.vertikv.placement.operator.Order;
 import io.vertikv.placement.operator.Reason;
@@ -38,12 +41,14 @@ import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.StoreState;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.region.RegionEpoch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -403,5 +408,61 @@ class PlacementDriverTest {
     assertTrue(driver.overview(now).mergeObjection(left, right).orElseThrow().contains("split again"));
     apply(new ClusterCommand.SwitchScheduler(SchedulerName.SPLIT, false));
     assertEquals(Optional.empty(), driver.overview(now).mergeObjection(left, right));
+  }
+
+  @Test
+  void aSilentGatewayIsNotProposedForForgettingAgainWhileTheFirstProposalMayBeUnderWay() {
+    apply(new ClusterCommand.PutStore(9, new StoreAddresses("gateway", "", ""), StoreLabels.NONE, true));
+    now += PlacementSetting.DOWN_AFTER_MILLIS.standard() + 1;
+    ClusterCommand forget = new ClusterCommand.ForgetStore(9);
+    assertTrue(driver.tick(_ -> false, now).commands().contains(forget));
+    assertFalse(driver.tick(_ -> false, now + 1_000).commands().contains(forget));
+    assertTrue(driver.tick(_ -> false, now + PlacementSetting.RESEND_MILLIS.standard()).commands().contains(forget));
+  }
+
+  @Test
+  void anExplanationNamesWhatACheckWouldDo() {
+    stores(3);
+    driver.heard(region(1, "", "", 1, voter(11, 1), voter(12, 2)), now);
+    String repair = "replica-repair: " + new OperatorGoal.AddReplica(3, true).text() + ": a voter is missing";
+    assertTrue(driver.overview(now).explain(1).contains(repair));
+  }
+
+  @Test
+  void allRegionsAreVisitedOnceWhenTooManyBoundariesAreUnpinnedTogether() {
+    SmallCluster cluster = new SmallCluster(3);
+    RegionEntry unaffected = cluster.region(1, 1, 2, 3);
+    cluster.region(5, 1, 2, 3);
+    List<Bytes> keys = IntStream.rangeClosed(0, 1_024).mapToObj(i -> Bytes.utf8("f" + i)).toList();
+    for (int from = 0; from < keys.size(); from += 205)
+      cluster.apply(new ClusterCommand.PinBoundaries(keys.subList(from, from + 205), true));
+    AffectedRegions affected = new AffectedRegions(cluster.view(), new RollCalls());
+    affected.compare(cluster.view());
+    affected.next(100, cluster.view());
+    for (int from = 0; from < keys.size(); from += 205)
+      cluster.apply(new ClusterCommand.PinBoundaries(keys.subList(from, from + 205), false));
+    affected.compare(cluster.view());
+    assertEquals(List.of(unaffected, cluster.regions.get(5)), affected.next(100, cluster.view()));
+  }
+
+  @Test
+  void theOldestPartsOfManualSplitsAreForgottenWhenTooManyWereNeverMade() {
+    SmallCluster cluster = new SmallCluster(1);
+    cluster.apply(new ClusterCommand.RaiseVersion(Versions.MERGES, new TreeSet<>(List.of(1L))));
+    cluster.operators.ids().offer(100_000, 10_000);
+    cluster.region(1, 1);
+    ManualSplits splits = new ManualSplits();
+    List<Long> parts = new ArrayList<>();
+    for (int i = 0; i <= 1_024; i++) {
+      Operator split = ((AddOutcome.Added) cluster.add(1, OperatorKind.ADMIN,
+          new OperatorGoal.SplitRegion(SplitBy.HAND, List.of(), 2))).operator();
+      splits.started(split);
+      parts.add(((Step.Split) split.steps().getFirst()).parts().getFirst().region());
+      cluster.operators.cancel(1, cluster.now);
+    }
+    cluster.admit(region(parts.get(0), "x", "y", 2, voter(1, 1)));
+    cluster.admit(region(parts.get(1), "y", "z", 2, voter(2, 1)));
+    assertEquals(List.of(new ClusterCommand.PinBoundaries(List.of(Bytes.utf8("y")), true)),
+        splits.wishes(cluster.view()));
   }
 }

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.host.LeaderChoice.Cause;
 import io.vertikv.placement.host.LeaderChoice.Move;
-import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.health.ProbedStatus.Pace;
-import java.util.Arrays;
+import io.vertikv.store.health.ProbedStatus;
 import io.vertikv.store.health.RoundTrips;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -162,5 +162,14 @@ class LeaderChoiceTest {
     assertEquals(Set.of(), LeaderChoice.distant(VOTERS, probed()));
     distant(1, CUT);
     assertEquals(Set.of(), LeaderChoice.distant(VOTERS, probed()));
+  }
+
+  @Test
+  void withoutProbesItFollowsTheZoneAndNoCost() {
+    probes = false;
+    assertEquals(Optional.empty(), at(1));
+    zone = Set.of(2L, 3L);
+    assertEquals(to(2, Cause.ZONE), at(1));
+    assertEquals(Optional.empty(), at(3));
   }
 }

@@ -157,4 +157,23 @@ class PlacementClientTest {
     assertEquals(List.of(1L, 2L, 70L), asked);
     assertEquals(List.of(new PlacementAnswer.NotNow("no placement leader is known")), heard);
   }
+
+  @Test
+  void anAnswerThatCannotBeReadIsARefusalAndTheRequestIsNotRepeated() {
+    TestTransport garbled = new TestTransport();
+    new PlacementClient(loop, garbled, new PlacementClient.LeaderHints(1, () -> 2, () -> 3, sighting), null)
+        .ask(new PlacementRequest.Question("where"), PATIENCE_MILLIS, heard::add);
+    garbled.take().reply().answered(new byte[]{99});
+    assertInstanceOf(PlacementAnswer.Refused.class, heard.getFirst());
+    assertEquals(0, garbled.underWay());
+  }
+
+  @Test
+  void aStoreThatKnowsNoOtherAsksItself() {
+    HostedCluster.Node alone = new HostedCluster(1).node(1);
+    new PlacementClient(loop, new Stores(), new PlacementClient.LeaderHints(1, () -> 0, () -> 0, sighting),
+        alone.handler).ask(new PlacementRequest.Question("where"), PATIENCE_MILLIS, heard::add);
+    assertEquals(List.of(new PlacementAnswer.Text("where from store 1")), heard);
+    assertEquals(List.of(), asked);
+  }
 }

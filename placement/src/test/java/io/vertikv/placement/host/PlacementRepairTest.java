@@ -15,8 +15,8 @@ import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.RuleBook;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.StoreState;
-import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.RaftStatus.PeerStatus;
+import io.vertikv.raft.RaftStatus;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.MembershipChange;
 import io.vertikv.raft.membership.PeerChange;
@@ -259,5 +259,13 @@ class PlacementRepairTest {
     change(new PeerChange.AddLearner(13));
     change(new PeerChange.Promote(13));
     assertEquals(Optional.empty(), next());
+  }
+
+  @Test
+  void aFounderThatHasNotRegisteredKeepsItsVoteWhenTheZoneOfTheLeadersGetsOne() {
+    states.remove(3L);
+    leaderZone = Set.of(5L);
+    change(new PeerChange.AddLearner(15));
+    change(new PeerChange.Promote(15), new PeerChange.Demote(12));
   }
 }

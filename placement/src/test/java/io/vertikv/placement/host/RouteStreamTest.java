@@ -120,4 +120,14 @@ class RouteStreamTest {
     stream.end();
     assertEquals(List.of(new PlacementAnswer.Elsewhere(0)), answers);
   }
+
+  @Test
+  void aRequestBeyondThoseThatMayWaitIsAnsweredAtOnceWithoutChanges() {
+    reportAll(1);
+    catchUp();
+    for (int waiting = 1; waiting < 4_096; waiting++) ask();
+    assertEquals(List.of(), answers);
+    ask();
+    assertEquals(List.of(), answer());
+  }
 }

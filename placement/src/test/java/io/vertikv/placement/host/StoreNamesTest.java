@@ -229,4 +229,50 @@ class StoreNamesTest {
   private StoreStanding standing(int store) { return cluster.node(store).reporter.standing(); }
 
   private StoreRecord record(long store) { return cluster.overview().record().stores().get(store); }
+
+  @Test
+  void aStoreThatRestartsUnderAnotherNameAtItsAddressIsRecordedWithIt() {
+    cluster.start(3, "d");
+    cluster.seconds(5);
+    assertEquals("d", record(3).name());
+  }
+
+  @Test
+  void aStoreWithDataThatRestartsAsAGatewayIsNotRegistered() {
+    cluster.node(3).gateway = true;
+    cluster.start(3, "c");
+    cluster.seconds(5);
+    assertWaits(3, "keeps its role");
+  }
+
+  @Test
+  void aNewStoreReplacesNeitherOfTwoSilentStoresWithItsName() {
+    cluster.start(3, "b");
+    cluster.seconds(15);
+    assertEquals(List.of("b", "b"), List.of(record(2).name(), record(3).name()));
+    cluster.node(2).up = false;
+    cluster.node(3).up = false;
+    cluster.seconds(30);
+    cluster.start(4, "b");
+    cluster.seconds(30);
+    assertWaits(4, "not registered");
+    assertEquals(List.of(StoreLife.SERVING, StoreLife.SERVING), List.of(record(2).life(), record(3).life()));
+  }
+
+  @Test
+  void anUnnamedStoreAtTheAddressOfALostOneWaitsForItsVoteInThePlacementGroup() {
+    cluster.placing.add(3L);
+    cluster.node(3).up = false;
+    cluster.node(4).address = cluster.node(3).address;
+    cluster.start(5, "e");
+    cluster.seconds(5);
+    cluster.command(new ClusterCommand.ChangeLife(3, StoreLife.REMOVING));
+    cluster.seconds(30);
+    cluster.start(4, "");
+    cluster.seconds(5);
+    assertWaits(4, "store 3 had this address and still has replicas of 0 regions and the placement group");
+    cluster.placing.clear();
+    cluster.seconds(3);
+    assertEquals(READY, standing(4));
+  }
 }

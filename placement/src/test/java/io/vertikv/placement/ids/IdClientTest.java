@@ -165,4 +165,21 @@ class IdClientTest {
     assertEquals(0, wire.underWay());
     assertEquals(List.of(new IdOutcome.Unknown()), got);
   }
+
+  @Test
+  void aStoreThatKnowsNoLeaderIsFollowedByTheNextAfterAPause() {
+    here = new IdOutcome.NotLeader(0);
+    allocate();
+    answer(new IdOutcome.NotLeader(0));
+    assertEquals(0, wire.underWay());
+    loop.pass(IdClient.PAUSE_MILLIS);
+    assertEquals(5, wire.take().store());
+  }
+
+  @Test
+  void aRequestOfAnotherKindIsRefused() {
+    byte[] request = IdWire.request(KEY);
+    request[0]++;
+    assertThrows(MalformedBytes.class, () -> IdWire.key(request));
+  }
 }

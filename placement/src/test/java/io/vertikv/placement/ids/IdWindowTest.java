@@ -3,7 +3,14 @@ package io.vertikv.placement.ids;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.MalformedBytes;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class IdWindowTest {
   private static RequestKey key(long number) { return new RequestKey(0, number); }
@@ -33,5 +40,21 @@ class IdWindowTest {
   void aKeyHasSixteenBytes() {
     assertEquals(new RequestKey(0, 7), RequestKey.of(new byte[]{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 7}));
     assertThrows(IllegalArgumentException.class, () -> RequestKey.of(new byte[15]));
+  }
+
+  /** A window with such an id would give it out a second time, or give out that of a founder. */
+  @ParameterizedTest
+  @ValueSource(longs = {IdWindow.FIRST_ID - 1, IdWindow.FIRST_ID + 1})
+  void aStoredWindowWithAnIdThatWasNeverGivenIsRefused(long id) {
+    ByteWriter out = new ByteWriter();
+    new IdWindow(IdWindow.FIRST_ID + 1, List.of(new IdWindow.Grant(key(1), id))).write(out);
+    assertThrows(MalformedBytes.class, () -> IdWindow.read(new ByteReader(out.toByteArray())));
+  }
+
+  @Test
+  void aWindowBelowTheFirstIdOrWithTooManyKeysIsRefused() {
+    assertThrows(IllegalArgumentException.class, () -> new IdWindow(IdWindow.FIRST_ID - 1, List.of()));
+    List<IdWindow.Grant> grants = Collections.nCopies(IdWindow.KEYS_MAX + 1, new IdWindow.Grant(key(1), 101));
+    assertThrows(IllegalArgumentException.class, () -> new IdWindow(1_000, grants));
   }
 }

@@ -524,4 +524,14 @@ class OperatorTableTest {
     assertEquals("Finish a change of members", new OperatorGoal.FinishJoint().text());
     assertEquals("Merge with region 7", new OperatorGoal.MergeInto(7).text());
   }
+
+  @Test
+  void aLimitOnAddingThatWasSetHoldsHoweverManyLoopsAStoreHas() {
+    cluster.hasLoops(4, 8);
+    cluster.set(PlacementSetting.STORE_ADDING_MAX, 1);
+    cluster.region(1, 1, 2);
+    cluster.region(2, 1, 2);
+    added(OperatorKind.REPLICA, new OperatorGoal.AddReplica(4, true));
+    refused(Reason.ADDING_LIMIT, 2, OperatorKind.REPLICA, new OperatorGoal.AddReplica(4, true));
+  }
 }

@@ -2,6 +2,7 @@ package io.vertikv.placement.report;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +17,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,5 +130,32 @@ class ReportFormatTest {
   void aStoreReportWithAnImpossibleValueIsMalformed(String right, String wrong, String reason) {
     String text = "01 0000000000000003 ac02 64 c801 04 02 50 01";
     malformed(reason, () -> ReportCodec.storeReport(hex(text.replace(right, wrong))));
+  }
+
+  @Test
+  void noReportIsMadeOfImpossibleValues() {
+    StoreReport.Disk disk = new StoreReport.Disk(3, 1, 2);
+    RegionPeer[] crowd = LongStream.rangeClosed(1, Membership.PEERS_MAX + 1)
+        .mapToObj(id -> new RegionPeer(id, id, PeerRole.VOTER)).toArray(RegionPeer[]::new);
+    List<LoadBucket> buckets = IntStream.rangeClosed(0, RegionFlow.BUCKETS_MAX)
+        .mapToObj(i -> new LoadBucket(Bytes.utf8("k" + (100 + i)), 1)).toList();
+    List<Executable> impossible = List.of(() -> new StoreReport(1, disk, -1, 0, StoreReport.Condition.GOOD),
+        () -> new StoreReport(1, disk, 0, -1, StoreReport.Condition.GOOD), () -> new StoreUsage(-1, 0, 0, Traffic.NONE),
+        () -> RegionPeers.of(crowd), () -> new RegionFlow(Traffic.NONE, Traffic.NONE, 1, buckets),
+        () -> new RegionReport(REGION, new Leadership(12, 1), RegionSize.EMPTY, RegionFlow.NONE, PeerHealth.GOOD),
+        () -> new RegionReport(REGION, new Leadership(13, 1), RegionSize.EMPTY, RegionFlow.NONE, PeerHealth.GOOD));
+    for (Executable each : impossible) assertThrows(IllegalArgumentException.class, each);
+  }
+
+  @Test
+  void trafficWithoutAnIntervalIsNoLoadAndBusyTimeAloneIsNotIdle() {
+    assertEquals(0, new Traffic(5, 5).loadPerSecond(100, 0));
+    assertFalse(new RegionFlow(Traffic.NONE, Traffic.NONE, 1_000, List.of(), 1).isIdle());
+  }
+
+  @Test
+  void aRegionContainsItsStartAndNoKeyBeforeIt() {
+    assertTrue(REGION.contains(REGION.start()));
+    assertFalse(REGION.contains(Bytes.EMPTY));
   }
 }

@@ -4,6 +4,7 @@ import static io.vertikv.placement.SmallCluster.learner;
 import static io.vertikv.placement.SmallCluster.voter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.SmallCluster;
 import io.vertikv.placement.cluster.ClusterCommand;
@@ -204,5 +205,95 @@ class ObstacleSurveyTest {
     }
     assertEquals(List.of("Placement cannot remove store 4: store 4 has not deleted replicas that have moved."),
         survey.obstacles().stream().map(Obstacle::text).toList());
+  }
+
+  @Test
+  void aDemandedLearnerIsNoMissingVoter() {
+    start(3);
+    cluster.apply(new ClusterCommand.SwitchScheduler(SchedulerName.REPLICA_REPAIR, false));
+    cluster.apply(new ClusterCommand.PutRule(new PlacementRule("r", Bytes.EMPTY, Bytes.EMPTY, 1,
+        List.of(Demand.voters(2, List.of()), new Demand(DemandRole.LEARNER, 1, List.of(), List.of())))));
+    assertNamed(cluster.report(1, LATER, 101, PeerHealth.GOOD, voter(101, 1), voter(102, 2), learner(103, 3)));
+  }
+
+  private List<String> surveyOfLeavingVoter(int seconds) {
+    ObstacleSurvey survey = new ObstacleSurvey(cluster.now);
+    for (int passed = 0; passed < seconds; passed += 10) {
+      cluster.pass(10_000);
+      survey.tick(cluster.view(), new TreeMap<>(), false, store -> store == 4);
+    }
+    return survey.obstacles().stream().map(Obstacle::text).toList();
+  }
+
+  @Test
+  void aLeavingStoreWaitsForUnreportedRegionsAndAfterAMinuteForItsVoteInThePlacementGroup() {
+    start(4);
+    cluster.apply(new ClusterCommand.ChangeLife(4, StoreLife.REMOVING));
+    String unreported = "Placement cannot remove store 4: no leader has reported the regions of some keys.";
+    assertEquals(List.of(unreported), surveyOfLeavingVoter(60));
+    assertEquals(List.of(unreported,
+        "Placement cannot remove store 4: no other store has taken over the vote of store 4 in the placement group."),
+        surveyOfLeavingVoter(70));
+    cluster.apply(new ClusterCommand.SwitchScheduler(SchedulerName.REPLICA_REPAIR, false));
+    assertEquals(List.of("Placement cannot remove store 4: the scheduler replica-repair is paused.", unreported),
+        surveyOfLeavingVoter(70));
+  }
+
+  private List<String> obstaclesToBalance() {
+    for (int id = 1; id <= 8; id++) cluster.region(id, 1, 2, 3);
+    new BalanceObstacles(cluster.view(), tally).survey(cluster.view());
+    return texts();
+  }
+
+  @Test
+  void allLimitsThatKeepAStoreEmptyAreNamed() {
+    start(4);
+    cluster.set(PlacementSetting.STORE_ADDS_PER_MINUTE, 0);
+    cluster.set(PlacementSetting.STORE_REMOVES_PER_MINUTE, 0);
+    String text = obstaclesToBalance().getFirst();
+    assertTrue(text.endsWith("store-adds-per-minute, store-removes-per-minute are set to 0."), text);
+  }
+
+  @Test
+  void aStoreBelowItsReserveIsNoObstacleIfTheOthersAreFullerStill() {
+    start(4);
+    for (long id = 1; id <= 4; id++)
+      cluster.hear(id, 1000 * SmallCluster.GIB, (id == 4 ? 150 : 50) * SmallCluster.GIB, 1);
+    assertEquals(List.of(), obstaclesToBalance());
+  }
+
+  @Test
+  void aFullStoreIsNoObstacleToBalancingRegionsThatLackReplicas() {
+    start(4);
+    cluster.set(PlacementSetting.REPLICAS, 4);
+    cluster.hear(4, 1000 * SmallCluster.GIB, 0, 1);
+    assertEquals(List.of(), obstaclesToBalance());
+  }
+
+  @Test
+  void promotionsThatKeepTimingOutAreNamedAsRepairs() {
+    start(3);
+    cluster.report(1, LATER, 101, PeerHealth.GOOD, voter(101, 1), voter(102, 2), learner(103, 3));
+    assertEquals(
+        List.of("Placement cannot repair replicas (region 1): its operators for store 3 do not succeed (timed-out)."),
+        afterTwoTimeouts(OperatorKind.REPLICA, new OperatorGoal.PromoteReplica(3)));
+  }
+
+  @Test
+  void aJointPhaseThatKeepsTimingOutIsNamedAsARepair() {
+    start(3);
+    cluster.report(1, LATER, 101, PeerHealth.GOOD, voter(101, 1), voter(102, 2),
+        new RegionPeer(103, 3, PeerRole.INCOMING));
+    assertEquals(List.of("Placement cannot repair replicas (region 1): its operators do not succeed (timed-out)."),
+        afterTwoTimeouts(OperatorKind.REPLICA, new OperatorGoal.FinishJoint()));
+  }
+
+  @Test
+  void aFullStoreIsNoObstacleToBalancingReplicasThatTheirRuleWantsElsewhere() {
+    start(4);
+    cluster.apply(new ClusterCommand.PutRule(new PlacementRule("r", Bytes.EMPTY, Bytes.EMPTY, 1,
+        List.of(new Demand(DemandRole.VOTER, 2, List.of(LabelConstraint.in("host", "h1", "h2")), List.of())))));
+    cluster.hear(4, 1000 * SmallCluster.GIB, 0, 1);
+    assertEquals(List.of(), obstaclesToBalance());
   }
 }

@@ -4,6 +4,8 @@ import static io.vertikv.placement.SmallCluster.learner;
 import static io.vertikv.placement.SmallCluster.peers;
 import static io.vertikv.placement.SmallCluster.voter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -282,5 +284,50 @@ class ReplicaRepairTest {
     assertEquals(new OperatorGoal.ReplaceReplica(4, 5, false),
         wish(cluster.report(2, LATER, 201, PeerHealth.GOOD, voter(201, 1), voter(202, 2), voter(203, 3),
             learner(204, 4))));
+  }
+
+  @Test
+  void ofTwoExtraLearnersTheBrokenOneGoesFirst() {
+    RegionPeer[] four = {voter(101, 1), voter(102, 2), voter(103, 3), learner(104, 4)};
+    rule(Demand.voters(3, List.of()));
+    assertEquals(new OperatorGoal.RemoveReplica(4), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, four)));
+    RegionPeer[] five = {voter(101, 1), voter(102, 2), voter(103, 3), learner(104, 4), learner(105, 5)};
+    assertEquals(new OperatorGoal.RemoveReplica(5),
+        wish(cluster.report(1, LATER, 101, new PeerHealth(List.of(105L), List.of()), five)));
+  }
+
+  @Test
+  void aDemandedLearnerIsNotPromotedWhenAnExtraVoterGoes() {
+    rule(Demand.voters(2, List.of()), new Demand(DemandRole.LEARNER, 1, List.of(), List.of()));
+    RegionPeer[] four = {voter(101, 1), voter(102, 2), voter(103, 3), learner(104, 4)};
+    assertEquals(new OperatorGoal.RemoveReplica(3), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, four)));
+  }
+
+  @Test
+  void aRuleIsMetOnlyByRegionsWithExactlyItsReplicasAndItsLeader() {
+    cluster.store(1, StoreLabels.of("host", "h1"));
+    rule(new Demand(DemandRole.LEADER, 1, List.of(LabelConstraint.in("host", "h1")), List.of()),
+        new Demand(DemandRole.FOLLOWER, 2, List.of(), List.of()));
+    RegionPeer[] joint = {voter(401, 1), voter(402, 2), new RegionPeer(403, 3, PeerRole.OUTGOING)};
+    List<RegionEntry> regions = List.of(cluster.region(1, 1, 2, 3), cluster.region(2, 2, 1, 3),
+        cluster.region(3, 1, 2, 3, 4), cluster.report(4, LATER, 401, PeerHealth.GOOD, joint));
+    List<Boolean> met = regions.stream().map(region -> RuleProgress.of(region, cluster.view()))
+        .map(share -> RuleProgress.of(share.rule(), share, cluster.view()).met()).toList();
+    assertEquals(List.of(true, false, false, false), met);
+  }
+
+  @Test
+  void aRuleWhoseEdgeLiesInNoReportedRegionIsNotMet() {
+    PlacementRule rule = new PlacementRule("r", Bytes.utf8("x"), Bytes.EMPTY, 1, List.of(Demand.voters(3, List.of())));
+    assertFalse(RuleProgress.of(rule, null, cluster.view()).met());
+  }
+
+  @Test
+  void replicasAreNotSpreadFartherWhileOneLags() {
+    for (long id = 1; id <= 4; id++) cluster.store(id, StoreLabels.of("zone", id <= 2 ? "a" : "z" + id));
+    RegionEntry region = cluster.region(1, 1, 2, 3);
+    assertInstanceOf(OperatorGoal.ReplaceReplica.class, wish(region));
+    nothing(Reason.NOTHING_TO_DO,
+        cluster.report(1, LATER, 101, new PeerHealth(List.of(), List.of(103L)), peers(region)));
   }
 }

@@ -14,6 +14,8 @@ import io.vertikv.placement.SmallCluster;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.cluster.StoreAddresses;
+import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.operator.Operator;
 import io.vertikv.placement.operator.OperatorGoal;
 import io.vertikv.placement.operator.OperatorKind;
@@ -24,19 +26,26 @@ import io.vertikv.placement.operator.SplitBy;
 import io.vertikv.placement.report.Leadership;
 import io.vertikv.placement.report.LoadBucket;
 import io.vertikv.placement.report.PeerHealth;
+import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionDescriptor;
 import io.vertikv.placement.report.RegionFlow;
+import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.Traffic;
 import io.vertikv.placement.rule.Demand;
+import io.vertikv.placement.rule.DemandRole;
+import io.vertikv.placement.rule.LabelConstraint;
 import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -470,5 +479,145 @@ class SchedulersTest {
     cluster.admit(new RegionReport(region.region(), new Leadership(101, 1), new RegionSize(MIB, 1),
         new RegionFlow(new Traffic(0, 600 * GIB), Traffic.NONE, 60_000, buckets), PeerHealth.GOOD));
     nothing(Reason.ONE_HOT_KEY, new SplitCheck(), region);
+  }
+
+  @Test
+  void theScoreHasNoJumpWhereFreeSpaceMeetsTheCapacityAndGrowsOnATinyDisk() {
+    double meeting = RegionScore.of(MIB, 100 * GIB, 100 * GIB, GIB);
+    assertEquals(RegionScore.of(MIB, 100 * GIB - MIB, 100 * GIB, GIB), meeting, 0.001);
+    assertTrue(
+        RegionScore.of(MIB, 99 * MIB, 500 * MIB, 100 * MIB) > RegionScore.of(MIB, 101 * MIB, 500 * MIB, 100 * MIB));
+  }
+
+  @Test
+  void aRegionInAJointPhaseIsNotSplit() {
+    RegionPeer[] joint = peers(cluster.region(1, 1, 2, 3), new RegionPeer(104, 4, PeerRole.INCOMING));
+    nothing(Reason.REGION_UNHEALTHY, new SplitCheck(),
+        cluster.report(1, new RegionEpoch(1, 2), 101, PeerHealth.GOOD, new RegionSize(GIB, 5), joint));
+  }
+
+  @Test
+  void aBusyRegionOfASingleNodeIsNotSplitBeforeItsLoopsAreKnown() {
+    cluster = new SmallCluster(0);
+    cluster.apply(new ClusterCommand.PutStore(1, new StoreAddresses("host1", "", ""), StoreLabels.NONE));
+    nothing(Reason.NO_GAIN, new SplitCheck(), cluster.load(cluster.region(1, 1), 80 * MIB, 0));
+  }
+
+  @Test
+  void slowStoresStaySlowWhenTheOthersFailAndTheyBecomeTheMajority() {
+    SlowStores slow = new SlowStores();
+    cluster.hear(1, 1000 * GIB, 900 * GIB, 100);
+    cluster.hear(2, 1000 * GIB, 900 * GIB, 100);
+    assertNull(wish(slow));
+    cluster.apply(new ClusterCommand.ChangeLife(4, StoreLife.REMOVING));
+    assertNull(wish(slow));
+    assertTrue(slow.isSlow(1) && slow.isSlow(2));
+    assertEquals(0, tally.of(slow.name(), Reason.ANOTHER_SLOW_STORE));
+  }
+
+  @Test
+  void aRoundOfEvictionTriesOnlySomeOfTheRegionsThatHaveNoSuccessor() {
+    for (int id = 1; id <= 20; id++) cluster.region(id, 1);
+    cluster.apply(new ClusterCommand.DrainStore(1, true));
+    EvictLeaders evict = EvictLeaders.ofDraining();
+    assertNull(wish(evict));
+    assertEquals(16, tally.of(evict.name(), Reason.NO_TARGET));
+  }
+
+  @Test
+  void twoSmallRegionsThatTogetherKeepALoopBusyAreNotMerged() {
+    List<RegionEntry> both = List.of(sized(1, MIB, 5), sized(2, MIB, 5));
+    cluster.pass(3_600_000);
+    assertNotNull(wish(new MergeCheck(), both.getFirst()));
+    for (RegionEntry region : both) {
+      for (int i = 0; i < 12; i++)
+        cluster.admit(new RegionReport(region.region(), new Leadership(region.leader().id(), region.term()),
+            new RegionSize(MIB, 5), new RegionFlow(Traffic.NONE, Traffic.NONE, 60_000, List.of(), 6_000),
+            PeerHealth.GOOD));
+    }
+    nothing(Reason.NOT_MERGEABLE, new MergeCheck(), both.getFirst());
+  }
+
+  @Test
+  void theRestOfASlotsTransfersSkipsARegionThatWasMovedByHandOrWhoseRuleForbidsTheTarget() {
+    List<RegionEntry> slot = LongStream.rangeClosed(1, 4).mapToObj(id -> cluster.region(id, 1, 2, 3)).toList();
+    DecidedTransfers transfers = new DecidedTransfers(OperatorKind.LEADER);
+    transfers.begin(new SlotLeaderMoves.Move(slot, cluster.stores.get(2)), "test");
+    cluster.view().layout().transferred(2, 1);
+    cluster.store(1, StoreLabels.of("host", "h1"));
+    cluster.apply(new ClusterCommand.PutRule(new PlacementRule("r", Bytes.utf8("d"), Bytes.utf8("e"), 1,
+        PlacementRule.demands(3, List.of(), List.of(LabelConstraint.in("host", "h1")), List.of()))));
+    assertEquals(4, transfers.next(cluster.view()).region());
+  }
+
+  /** Begins to move the replicas of a slot of two regions to store 4, and returns the one that is to follow. */
+  private Proposal followerOfFirstMove(BalanceRegions balance) {
+    cluster.slots = region -> (int) (region.id() + 1) / 2;
+    for (int id = 1; id <= 12; id++) cluster.region(id, 1, 2, 3);
+    Proposal first = balance.propose(cluster.view(), tally);
+    long other = first.region() % 2 == 0 ? first.region() - 1 : first.region() + 1;
+    return new Proposal(other, first.kind(), first.wish(), "");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"none, true", "busy, false", "lagging, false", "short, false", "full, false", "ruled out, false",
+      "extra, false", "merged, false", "forgotten, false"})
+  void aReplicaFollowsItsSlotOnlyIfItStillMayMove(String change, boolean follows) {
+    BalanceRegions balance = new BalanceRegions();
+    Proposal follower = followerOfFirstMove(balance);
+    long id = follower.region();
+    long from = ((OperatorGoal.ReplaceReplica) follower.wish()).fromStore();
+    RegionEntry region = cluster.regions.get(id);
+    RegionEpoch later = new RegionEpoch(1, 2);
+    switch (change) {
+      case "busy" -> cluster.add(id, OperatorKind.ADMIN, new OperatorGoal.MoveLeader(2));
+      case "lagging" ->
+        cluster.report(id, later, 100 * id + 1, new PeerHealth(List.of(), List.of(100 * id + 2)), peers(region));
+      case "short" -> cluster.set(PlacementSetting.REPLICAS, 4);
+      case "full" -> cluster.hear(4, 1000 * GIB, 0, 1);
+      case "ruled out" -> allowOnlyOn(3, List.of(1L, 2L, 3L));
+      case "extra" -> allowOnlyOn(2, Stream.of(1L, 2L, 3L, 4L).filter(store -> store != from).toList());
+      case "merged" -> growToTheEndFromFirst();
+      case "forgotten" -> {
+        cluster.apply(new ClusterCommand.ChangeLife(4, StoreLife.REMOVING));
+        cluster.apply(new ClusterCommand.ChangeLife(4, StoreLife.REMOVED));
+        cluster.apply(new ClusterCommand.ForgetStore(4));
+      }
+      default -> {}
+    }
+    Proposal next = balance.propose(cluster.view(), tally);
+    assertEquals(follows, next != null && next.region() == id && next.reason().contains("its slot"));
+  }
+
+  private void allowOnlyOn(int voters, List<Long> stores) {
+    for (long store : stores) cluster.store(store, StoreLabels.of("disk", "fast"));
+    cluster.apply(new ClusterCommand.PutRule(new PlacementRule("r", Bytes.EMPTY, Bytes.EMPTY, 1,
+        List.of(new Demand(DemandRole.VOTER, voters, List.of(LabelConstraint.in("disk", "fast")), List.of())))));
+  }
+
+  private void growToTheEndFromFirst() {
+    RegionDescriptor all = new RegionDescriptor(99, Bytes.EMPTY, Bytes.EMPTY, new RegionEpoch(9, 1),
+        cluster.regions.get(1).peers());
+    cluster.admit(new RegionReport(all, new Leadership(101, 1), RegionSize.EMPTY, RegionFlow.NONE, PeerHealth.GOOD));
+  }
+
+  @Test
+  void theLayoutSaysWhenTheLeadersGatherAgain() {
+    LayoutStatus waiting = new LayoutStatus(Succession.Plan.SPREAD, 0, Optional.of(SpreadCause.LOOPS),
+        OptionalLong.of(1_500), 60_000);
+    assertTrue(waiting.text().endsWith("They gather on one store in 2 s if the load stays low."), waiting.text());
+    LayoutStatus busy = new LayoutStatus(Succession.Plan.SPREAD, 0, Optional.of(SpreadCause.LOOPS),
+        OptionalLong.empty(), 60_000);
+    assertTrue(busy.text().endsWith("They gather on one store after 60 s of low load."), busy.text());
+  }
+
+  @Test
+  void aHotLeaderDoesNotGoToALearner() {
+    cluster = new SmallCluster(2);
+    cluster.set(PlacementSetting.REPLICAS, 1);
+    for (int id = 1; id <= 2; id++)
+      cluster.load(cluster.report(id, new RegionEpoch(1, 1), 100 * id + 1, PeerHealth.GOOD,
+          SmallCluster.voter(100 * id + 1, 1), SmallCluster.learner(100 * id + 2, 2)), 10 * MIB, 0);
+    assertNull(lastingWish(new HotRegions()));
   }
 }

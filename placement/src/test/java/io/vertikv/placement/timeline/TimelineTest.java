@@ -88,4 +88,16 @@ class TimelineTest {
     assertFalse(contains(timeline, 150, FIRST, Long.MAX_VALUE));
     assertFalse(contains(timeline, 150, Timeline.UNKNOWN, Long.MAX_VALUE));
   }
+
+  @Test
+  void aCommitFromBeforeAllRememberedBranchesExtendsNone() {
+    Timeline timeline = new Timeline(List.of(new Timeline.Branch(NEXT, 300, 300, 0)));
+    assertEquals(List.of(400L), timeline.unrecorded(List.of(150L, 400L)));
+    Timeline read = timeline.with(List.of(150L));
+    assertEquals(List.of(new Timeline.Branch(NEXT, 300, 300, 150)), read.branches());
+    assertFalse(contains(read, 150, Timeline.UNKNOWN, 400L));
+  }
+
+  @Test
+  void aClusterWithoutBranchesHasNoId() { assertEquals(Timeline.UNKNOWN, Timeline.NONE.id()); }
 }

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.timeline.FeedReport;
 import io.vertikv.placement.timeline.Timeline;
-import io.vertikv.placement.timeline.Timelines;
 import io.vertikv.placement.timeline.Timelines.Outcome;
+import io.vertikv.placement.timeline.Timelines;
 import io.vertikv.store.engine.ReadTier;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,5 +91,16 @@ class BranchesTest {
     group.settle();
     assertEquals(List.of(new Timelines.Confirmed(stored(next).id())), outcomes);
     assertEquals(3, stored(next).branches().size());
+  }
+
+  @Test
+  void noPositionIsConfirmedWhileTheLogDoesNotTakeTheFirstBranch() {
+    upgraded = false;
+    ScriptedGroup.Store first = group.serve(1);
+    long ts = first.oracle.next();
+    upgraded = true;
+    first.refusing = true;
+    confirm(first, FeedReport.NO_POSITION, Timeline.UNKNOWN, ts);
+    assertInstanceOf(Timelines.Unconfirmed.class, outcomes.getFirst());
   }
 }

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.placement.TestTransport;
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.rpc.Transport.RequestFailure;
+import io.vertikv.store.rpc.Transport;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TimestampClientTest {
   private final ScriptedGroup group = new ScriptedGroup(3);
@@ -386,5 +388,44 @@ class TimestampClientTest {
     assertEquals(List.of(ts), second.got);
     take().answer(at(2));
     assertEquals(1, third.got.size());
+  }
+
+  @Test
+  void hurryingSendsNothingIfTheRequestUnderWayServesAllNeeds() {
+    group.serve(2);
+    User user = need();
+    client.hurry();
+    assertEquals(1, underWay());
+    take().answer(at(2));
+    assertEquals(1, user.got.size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 2})
+  void aStoreThatNamesNoLeaderOrItselfIsAskedAgainOnlyAfterAPause(long named) {
+    group.serve(2);
+    User first = need();
+    take().reply().answered(TimestampWire.encode(new TimestampWire.Answer.Elsewhere(named)));
+    User second = need();
+    assertEquals(0, underWay());
+    here.loop.pass(TimestampClient.PAUSE_MILLIS);
+    take().answer(at(2));
+    assertEquals(List.of(1, 1), List.of(first.got.size(), second.got.size()));
+  }
+
+  @Test
+  void aLateAnswerThatServesEverybodyLeavesNothingToAskFor() {
+    group.serve(2);
+    User user = need();
+    TestTransport.Asked first = take();
+    here.loop.pass(TimestampClient.PATIENCE_MILLIS);
+    here.loop.pass(TimestampClient.PAUSE_MILLIS);
+    TestTransport.Asked second = take();
+    first.answer(at(2));
+    client.hurry();
+    second.reply().failed(RequestFailure.LOST);
+    here.loop.pass(TimestampClient.PAUSE_MILLIS);
+    assertEquals(1, user.got.size());
+    assertEquals(0, underWay());
   }
 }

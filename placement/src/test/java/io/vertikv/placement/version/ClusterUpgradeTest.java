@@ -10,6 +10,7 @@ import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -184,5 +185,33 @@ class ClusterUpgradeTest {
     assertEquals(point, VersionPoint.ofAnswer(point.answer()));
     assertEquals("010002", hex.formatHex(VersionRecord.encode(2)));
     assertEquals(2, VersionRecord.decode(VersionRecord.encode(2)));
+  }
+
+  @Test
+  void aStoreIsReadyForAFeatureOnlyWhenItsDiskSaysSoAndWritesOnceForTwoRequests() {
+    UpgradingCluster.Node node = new UpgradingCluster(1, NEW).node(1);
+    List<Runnable> writes = new ArrayList<>();
+    StoreVersion version = new StoreVersion(node.cluster, Feature.FLOOR, node, writes::add, node.replica.loop, node);
+    VersionPoint wanted = new VersionPoint(Feature.NEWEST, Feature.FLOOR);
+    List<VersionPoint> told = new ArrayList<>();
+    version.reach(wanted, told::add);
+    version.reach(wanted, told::add);
+    assertEquals(List.of(new VersionPoint(Feature.FLOOR, Feature.FLOOR)), told);
+    assertFalse(version.isReadyFor(Feature.TIMELINES));
+    assertEquals(1, writes.size());
+    writes.getFirst().run();
+    node.replica.loop.turn();
+    assertEquals(wanted, told.getLast());
+    assertTrue(version.isReadyFor(Feature.TIMELINES));
+  }
+
+  @Test
+  void aStoreDoesNotPrepareForAVersionThatItsProgramDoesNotKnow() {
+    UpgradingCluster.Node node = new UpgradingCluster(1, OLD).node(1);
+    List<VersionPoint> told = new ArrayList<>();
+    new StoreVersion(node.cluster, Feature.FLOOR, node, Runnable::run, node.replica.loop, node)
+        .reach(new VersionPoint(Feature.NEWEST, Feature.FLOOR), told::add);
+    assertEquals(List.of(new VersionPoint(Feature.FLOOR, Feature.FLOOR)), told);
+    assertEquals(Feature.FLOOR, node.format);
   }
 }

@@ -2,11 +2,14 @@ package io.vertikv.txn.region.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.host.HandOverPace;
 import io.vertikv.placement.host.LeaderHandOver;
+import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.message.AppendRequest;
+import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
 import java.io.IOException;
@@ -98,5 +101,21 @@ class LeaderHandOverTest {
     new LeaderHandOver(store -> store != heir, others, () -> heir, new HandOverPace(0))
         .advance(recording(leader, targets), 0);
     assertEquals(List.of(heir, others.getFirst()), targets);
+  }
+
+  @Test
+  void aLearnerIsNeverTriedAndEachVoterOnce() throws IOException {
+    TestReplicas replicas = new TestReplicas(folder);
+    TestReplica leader = settledLeader(replicas);
+    List<Long> others = replicas.others(leader).stream().map(each -> each.group.peer()).toList();
+    assertInstanceOf(ProposeOutcome.Proposed.class,
+        leader.group.proposeMembership(List.of(new PeerChange.Demote(others.getFirst())), leader.group.addresses()));
+    replicas.loop.elapse(200);
+    List<Long> targets = new ArrayList<>();
+    LeaderHandOver handOver = new LeaderHandOver(_ -> true, others, () -> 0, new HandOverPace(0));
+
+    assertTrue(handOver.advance(recording(leader, targets), 0));
+    assertFalse(handOver.advance(recording(leader, targets), 10_000_000_000L));
+    assertEquals(List.of(others.getLast()), targets);
   }
 }

@@ -126,4 +126,12 @@ class RaftRegionTest {
     assertTrue(health.good(other));
     assertEquals("not now: it has not caught up since the last order", region.obey(transfer));
   }
+
+  @Test
+  void aChangeOfPeersIsNotProposedBeforeTheLastOneIsCommitted() {
+    replicas.holds = _ -> true;
+    assertEquals("proposed", obey(new Step.AddLearner(NEW_PEER, NEW_STORE)));
+    assertEquals("not now: CHANGE_IN_PROGRESS", obey(new Step.AddLearner(NEW_PEER + 1, NEW_STORE + 1)));
+    assertEquals("not yet: CHANGE_IN_PROGRESS", obey(new Step.RemovePeer(follower.store)));
+  }
 }
