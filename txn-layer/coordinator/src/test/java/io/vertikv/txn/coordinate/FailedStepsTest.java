@@ -14,7 +14,9 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.ProvisionalChange;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.action.EndedRecords;
 import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
@@ -31,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,5 +191,98 @@ class FailedStepsTest {
     assertNull(failureOf(first));
     assertNull(failureOf(second));
     assertBothAreFreeWith("0++");
+  }
+
+  @Test
+  void aCommitThatComesAfterAnotherNodeHasEndedTheTransactionChangesNothing() {
+    TestOperation both = write(null);
+    regions.delayOne("Decision");
+    assertNull(failureOf(both));
+    new TransactionCleaner(regions.coordinator).settle(regions.leader.region.runner().silentTransactions(0));
+    regions.replicas.loop.elapse(EndedRecords.KEPT_MILLIS + 1_000);
+    new TransactionCleaner(regions.coordinator).clean(regions.leader.region);
+    regions.replicas.loop.elapse(100);
+    regions.deliverDelayed();
+    regions.replicas.loop.elapse(100);
+    assertBothAreFreeWith("0+");
+  }
+
+  @Test
+  void aReadThatIsRefusedForAnOldEpochIsRepeated() {
+    List<RegionFailure> faults = new ArrayList<>(List.of(new RegionFailure.EpochNotMatch(List.of())));
+    regions.faults = (step, _) -> step.equals("ReadUnits") && !faults.isEmpty() ? faults.removeFirst() : null;
+    assertNull(failureOf(write(null)));
+    assertBothAreFreeWith("0+");
+  }
+
+  @Test
+  void aReadingThatIsTooLargeFailsACommandThatCannotLeaveTheLoop() {
+    RegionFailure tooLarge = new RegionFailure.TooLarge(2, 1);
+    failInSecondRegion("ReadUnits", tooLarge);
+    assertEquals(tooLarge, failureOf(write(null)));
+    assertBothAreFreeWith("0");
+  }
+
+  private static ProvisionalChange noting(String name, List<String> ends) {
+    return new ProvisionalChange() {
+      @Override
+      public void run() { ends.add(name + " kept"); }
+
+      @Override
+      public void undo() {
+        if (!ends.contains(name + " kept")) ends.add(name + " undone");
+      }
+    };
+  }
+
+  /** The second member may have seen the first one's change, so that change must be neither kept nor undone without the second one's. */
+  @Test
+  void membersWithProvisionalChangesAndNoWriteAllRunAgainIfOneHasReadAnOutdatedValue() {
+    List<String> ends = new ArrayList<>();
+    TestOperation first = start(null, tx -> {
+      tx.execution().afterCommit(noting("first", ends));
+      return text(tx.get(bytes("a")));
+    }, "a");
+    TestOperation second = start(null, tx -> {
+      if (ends.isEmpty()) regions.submitTo(bytes("z"), put("z", "1"));
+      tx.execution().afterCommit(noting("second", ends));
+      return text(tx.get(bytes("a"))) + text(tx.get(bytes("z")));
+    }, "a", "z");
+
+    assertNull(failureOf(first));
+    assertNull(failureOf(second));
+    assertEquals("01", second.result);
+    assertEquals(List.of("second undone", "first undone", "first kept", "second kept"), ends);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aMemberThatWritesMuchLeavesItsBatchOnlyIfThatHasOthers(int others) {
+    byte[] large = new byte[(int) RunPhase.MEMBER_BYTES_MAX + 1];
+    TestOperation writer = start(null, tx -> {
+      tx.put(bytes("y"), large);
+      return appendToBoth(tx);
+    }, "a", "y", "z");
+    List<TestOperation> small = IntStream.range(0, others).mapToObj(_ -> write(null)).toList();
+
+    assertNull(failureOf(writer));
+    for (TestOperation each : small) assertNull(failureOf(each));
+    assertEquals(others > 0, writer.runs > 1);
+    assertBothAreFreeWith("0+" + "+".repeat(others));
+  }
+
+  @Test
+  void locksThatAreGrantedAfterTheirBatchWasGivenUpAreReleased() {
+    regions.coordinator.alwaysTryLocks();
+    regions.silence("z");
+    TestOperation both = write(null);
+    TestOperation other = start(null, tx -> {
+      tx.put(bytes("b"), bytes("1"));
+      return "OK";
+    }, "b");
+    assertNull(failureOf(other));
+    regions.deliverDelayed();
+    assertNull(failureOf(both));
+    assertBothAreFreeWith("0+");
   }
 }

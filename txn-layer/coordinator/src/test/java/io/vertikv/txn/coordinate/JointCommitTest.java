@@ -6,13 +6,20 @@ import static io.vertikv.txn.region.TestOperation.put;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.coordinate.joint.JointCommits;
 import io.vertikv.txn.region.DividedRegion;
+import io.vertikv.txn.region.ForwardingOperation;
+import io.vertikv.txn.region.JointPart;
+import io.vertikv.txn.region.JointRegion;
+import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.VirtualRegionLoop;
@@ -21,10 +28,13 @@ import io.vertikv.txn.region.replica.RegionHost;
 import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -323,5 +333,77 @@ class JointCommitTest {
     assertEquals("0+/0+", result(declined));
     assertEquals("0++/0++", result(next));
     assertEquals(1, regions.counters.joint.sum());
+  }
+
+  /** A region whose parts fail when the test says so, as they do when its disk fails. */
+  private record FailingRegion(JointRegion region, List<RegionOperation> checks, boolean failsWrites)
+      implements
+        JointRegion {
+    @Override
+    public Vote prepare(RegionOperation check, LongSupplier bytes, boolean isReplicated) {
+      checks.add(check);
+      return region.prepare(check, bytes, isReplicated);
+    }
+
+    @Override
+    public void commit(RegionOperation writes, long commitTs, JointAppend append) {
+      region.commit(!failsWrites ? writes : new ForwardingOperation(writes) {
+        @Override
+        public void completed() { writes.failed(new RegionFailure.Unknown("the disk has failed")); }
+      }, commitTs, append);
+    }
+
+    @Override
+    public void propose(RegionOperation writes, long commitTs, JointPart part) {
+      region.propose(writes, commitTs, part);
+    }
+
+    @Override
+    public void confirm(JointPart part) { region.confirm(part); }
+
+    @Override
+    public void doubt(JointPart part) { region.doubt(part); }
+
+    @Override
+    public void hurryParts() { region.hurryParts(); }
+
+    @Override
+    public void abort() { region.abort(); }
+  }
+
+  private void commitThrough(JointRegion left, JointRegion right) {
+    regions.coordinator.commitThrough(JointCommits
+        .ofSingleNode(
+            key -> key[0] < 'm' ? new JointCommits.Replica(loop, left) : new JointCommits.Replica(second, right)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPartThatFailsAfterTheLastVoteLeavesTheOutcomeUnknownAndIsNotRunAgain(boolean bothFail) {
+    commitThrough(new FailingRegion(regions.leader.region, new ArrayList<>(), bothFail),
+        new FailingRegion(regions.replicas.serving(DividedRegion.CHILD), new ArrayList<>(), true));
+    TestOperation both = appendToBoth();
+    loop.elapse(200);
+    assertInstanceOf(RegionFailure.Unknown.class, both.failure);
+    assertEquals(1, both.runs);
+    assertEquals("0+", result(submit("z", get("z"))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 50})
+  void aPartThatFailsBeforeTheLastVoteMakesTheTransactionTakeTwoPhasesOnce(int afterMillis) {
+    List<RegionOperation> checks = new ArrayList<>();
+    commitThrough(new FailingRegion(regions.leader.region, checks, false),
+        regions.replicas.serving(DividedRegion.CHILD));
+    second.busy = true;
+    TestOperation both = appendToBoth();
+    loop.until(() -> !checks.isEmpty());
+    loop.elapse(afterMillis);
+    checks.getFirst().failed(new RegionFailure.NotLeader(0));
+    second.goOn();
+    assertEquals("0+/0+", result(both));
+    loop.elapse(100);
+    assertEquals(2, Collections.frequency(regions.steps, "Prewrite"));
+    assertEquals("0+", result(submit("a", get("a"))));
   }
 }

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
@@ -24,6 +26,7 @@ import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,6 +34,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Slow scripts over two regions, in virtual time. Keys before "m" lie in the first. */
 class OffLoopRunTest {
@@ -324,5 +330,71 @@ class OffLoopRunTest {
     loop.until(script::isDone);
     assertEquals(new RegionFailure.LockTimeout(), script.failure);
     assertEquals("1", result(submit("a", TestOperation.increment("a", null))));
+  }
+
+  /** As a script does whose call is protected. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aScriptThatGoesOnAfterAFailedReadFailsWithItAndCommitsNothing(boolean scansBackwards) {
+    regions.faults = (step, key) -> step.equals("Lock") && key.equals("z") ? new RegionFailure.LockTimeout() : null;
+    Script script = start(Mode.WRITE, tx -> {
+      compute(tx, 1);
+      increment(tx, "a");
+      assertThrows(NotInMemory.class, () -> increment(tx, "z"));
+      return scansBackwards ? tx.scan(KeyRange.ALL, Direction.BACKWARD) : "OK";
+    });
+    loop.until(script::isDone);
+    assertEquals(new RegionFailure.LockTimeout(), script.failure);
+    assertEquals("0", value("a"));
+  }
+
+  @Test
+  void aScriptFailsWithoutEffectWhenItsNodeStops() {
+    regions.coordinator.runLongOperationsOn(new BlockingWorkers() {
+      @Override
+      public void execute(Runnable task) { loop.execute(task); }
+
+      @Override
+      public boolean await(Consumer<Runnable> request) { return false; }
+    }, work);
+    Script script = start(Mode.WRITE, tx -> {
+      tx.execution().takeTime();
+      return increment(tx, "a");
+    }, "a", "z");
+    loop.until(script::isDone);
+    assertEquals(new RegionFailure.Unavailable("the node is stopping"), script.failure);
+    assertEquals("0", value("a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "100, 0"})
+  void aWorkerReadsKeysOneByOneIfTheyAreTooLargeTogetherAndFailsIfOneIsAlone(int refusals, String left) {
+    List<RegionFailure> faults = new ArrayList<>();
+    regions.faults = (step, _) -> step.equals("ReadUnits") && !faults.isEmpty() ? faults.removeFirst() : null;
+    Script script = start(Mode.WRITE, tx -> {
+      if (!tx.execution().hasTime()) faults.addAll(Collections.nCopies(refusals, new RegionFailure.TooLarge(2, 1)));
+      compute(tx, 1);
+      return increment(tx, "a") + increment(tx, "z");
+    }, "a", "z");
+    loop.until(script::isDone);
+    assertEquals(refusals == 1 ? null : new RegionFailure.TooLarge(2, 1), script.failure);
+    assertEquals(List.of(left, left), List.of(value("a"), value("z")));
+  }
+
+  @Test
+  void theSizeOfAnOpenTransactionIsNotReadWhileAWorkerChangesIt() {
+    OpenTransaction transaction = regions.coordinator.begin();
+    Script script = new Script(Mode.WRITE, tx -> {
+      compute(tx, 1);
+      tx.put(bytes("a"), new byte[10_000]);
+      compute(tx, 1_000);
+      return "OK";
+    }, "a");
+    transaction.submit(script);
+    transaction.flush();
+    loop.elapse(500);
+    assertTrue(transaction.bytes() < 10_000);
+    result(script);
+    assertTrue(transaction.bytes() >= 10_000);
   }
 }

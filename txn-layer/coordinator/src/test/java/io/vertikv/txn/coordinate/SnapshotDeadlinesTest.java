@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.vertikv.placement.time.Timestamps;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
@@ -59,5 +63,36 @@ class SnapshotDeadlinesTest {
     loop.elapse(LONG_MILLIS);
     assertEquals(1, outcomes.size());
     assertInstanceOf(ReadTimestamps.Snapshot.class, outcomes.getFirst());
+  }
+
+  @Test
+  void aLateAnswerThatTheMomentIsInTheFutureIsNotTold() {
+    coordinator.snapshot(SnapshotKeys.ALL, Long.MAX_VALUE, outcomes::add, outcomes::add);
+    loop.elapse(LONG_MILLIS);
+    giveTimestamps();
+    assertEquals(1, outcomes.size());
+    assertInstanceOf(RegionFailure.Unavailable.class, outcomes.getFirst());
+  }
+
+  @Test
+  void aSnapshotThatIsReleasedTwiceLeavesAnotherOfItsTimestampItsHistory() {
+    ask();
+    ask();
+    giveTimestamps();
+    ReadTimestamps.Snapshot snapshot = (ReadTimestamps.Snapshot) outcomes.getFirst();
+    snapshot.release();
+    snapshot.release();
+    assertEquals(snapshot.ts(), reads.oldest(loop.wallMillis()));
+  }
+
+  @Test
+  void aReadOfARangeDemandsAllKeysWhileOlderStoresKnowNoRanges() {
+    ClusterVersion older = new ClusterVersion(ClusterVersion.newest().node(), Feature.HISTORY_OF_RANGES.since() - 1);
+    new Coordinator(
+        new Coordinator.Environment(loop, null, new RouteCache(), new SingleKeys(), requests::add, reads, older),
+        new SplittableRandom(1), 5_000_000_000L, new TransactionCounters()).begin()
+        .readRange(KeyRange.prefix(new byte[]{'a'}), outcomes::add, outcomes::add);
+    giveTimestamps();
+    assertEquals(HistoryScope.ALL, reads.demand(loop.wallMillis()).scope());
   }
 }

@@ -22,6 +22,7 @@ import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -232,5 +233,23 @@ class SnapshotDemandsTest {
   void theRangeOfALongKeyIsWidened() {
     KeyRange key = prefix("k".repeat(1_000));
     assertEquals(prefix("k".repeat(SnapshotKeys.BOUND_BYTES_MAX)), SnapshotKeys.within(key).range());
+  }
+
+  @Test
+  void aRangeThatIsDemandedAlreadyIsNeverOneTooMany() {
+    start(5);
+    for (int i = 0; i < ReadTimestamps.DEMANDS_MAX; i++) take(SnapshotKeys.within(prefix("k" + i)));
+    take(SnapshotKeys.within(prefix("k0")));
+    assertEquals(List.of(), keepers(NEIGHBOUR));
+  }
+
+  @Test
+  void theDemandForARangeOfManyRegionsGoesToAllStoresAtOnce() {
+    start(6);
+    List<RegionRoute> many = IntStream.range(0, 65).mapToObj(i -> route(10 + i, prefix("n" + (100 + i)), 1, REPLICAS))
+        .toList();
+    node(1).routes.put(many);
+    take(SnapshotKeys.within(prefix("n")));
+    assertEquals(node(1).others(), asked);
   }
 }

@@ -353,4 +353,26 @@ class CounterSurveyTest implements Transport {
     assertThrows(MalformedBytes.class, () -> CounterQuery.decode(CounterQuery.exact(0, List.of()).encode()));
     assertThrows(MalformedBytes.class, () -> CounterReport.decode(Arrays.copyOf(report, report.length - 1)));
   }
+
+  @Test
+  void queriesAndReportsWithTooManyOrOtherSectionsAreRefused() {
+    List<KeyRange> tooMany = Collections.nCopies(CounterQuery.SECTIONS_MAX + 1, KeyRange.ALL);
+    assertThrows(MalformedBytes.class, () -> CounterQuery.decode(CounterQuery.exact(0, tooMany).encode()));
+    assertThrows(MalformedBytes.class, () -> CounterQuery.decode(CounterQuery.exact(0, List.of()).encode()));
+    assertThrows(MalformedBytes.class, () -> CounterReport.decode(new CounterReport(tooMany.size()).encode()));
+    assertThrows(MalformedBytes.class,
+        () -> CounterQuery.exact(0, List.of(KeyRange.ALL)).decodeAnswer(new CounterReport(2).encode()));
+  }
+
+  @Test
+  void totalsOfWhichNoRegionLiesInTheRangeAddNothing() {
+    regions(100);
+    for (int region = 9; region < 15; region++) leaders.get(region).busy = true;
+    sum();
+    for (int region = 9; region < 15; region++) leaders.get(region).busy = false;
+    survey().sum(range(9, 15), 0, found -> sums = found);
+    time.settle();
+    assertEquals(6, sums.counter(0));
+    assertEquals(List.of(), sums.gaps());
+  }
 }

@@ -33,6 +33,7 @@ class HistoryBudgetTest {
   @Test
   void theAutomaticLimitFollowsTheDisk() {
     assertEquals(7, HistoryBudget.bytesMax(7, 100 * GIB, 50 * GIB));
+    assertEquals(Long.MAX_VALUE, HistoryBudget.bytesMax(0, 0, 0), "the disk is not known yet");
     assertEquals(10 * GIB, HistoryBudget.bytesMax(0, 100 * GIB, 50 * GIB));
     assertEquals(GIB, HistoryBudget.bytesMax(0, 100 * GIB, GIB));
     assertEquals(64 << 20, HistoryBudget.bytesMax(0, 100 * GIB, -GIB));

@@ -1,7 +1,9 @@
 package io.vertikv.txn.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -175,5 +177,20 @@ class HistoryDemandsTest {
 
     @Override
     public long bytesMax() { return Long.MAX_VALUE; }
+  }
+
+  @Test
+  void aSilentStoreIsWaitedForAgainOnceItAnswersEvenWithBytesThatCannotBeRead() {
+    demands.everySecond();
+    asked.removeFirst().failed(Transport.RequestFailure.DEADLINE);
+    demands.everySecond();
+    asked.removeFirst().answered(new byte[]{99});
+    boolean[] done = {false};
+    demands.request(KeyRange.ALL, () -> done[0] = true);
+    loop.elapse(1);
+    awaitingTimestamps.removeFirst().run();
+    assertFalse(done[0]);
+    asked.removeFirst().answered(demand(1, HistoryScope.NONE, Long.MAX_VALUE, false));
+    assertTrue(done[0]);
   }
 }

@@ -240,4 +240,15 @@ class RawScanTest {
   void aValueThatIsCutOrOfAnotherVersionIsRefused(String hex) {
     assertThrows(MalformedBytes.class, () -> RawValue.decode(HexFormat.of().parseHex(hex)));
   }
+
+  @Test
+  void onlyTheValueOfARawKeyIsReadForItsExpiry() {
+    byte[] value = new RawValue(new byte[1], 0, 1, 7).encode();
+    byte[] raw = OrderedKeys.RAW.place(bytes("a"));
+    OrderedKeys other = new OrderedKeys('t');
+    byte[] foreign = other.place(bytes("a"));
+    assertEquals(7, OrderedKeys.RAW.expireAtMillis(raw, value, raw, value));
+    assertEquals(0, OrderedKeys.RAW.expireAtMillis(foreign, value, foreign, value));
+    assertEquals(0, other.expireAtMillis(foreign, value, foreign, value));
+  }
 }

@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that a coordinator leaves to the leaders of two regions. Keys from "m" on lie in the second. */
 class DelegatedCommandsTest {
@@ -159,5 +161,19 @@ class DelegatedCommandsTest {
         + "1000000000000000010000000000000002" + "020170000000" + "0000000000000000000000",
         HexFormat.of().formatHex(sent));
     assertArrayEquals(sent, ByteWriter.measured(Action.read(new ByteReader(sent), new SingleKeys())::writeTo));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aShareWhoseLeaderDoesNotAnswerTakesEffectOnce(boolean hasRun) {
+    regions.splitKnown("m");
+    List<RegionFailure> faults = new ArrayList<>(
+        List.of(hasRun ? new RegionFailure.Unknown("lost") : new RegionFailure.Unavailable("no leader")));
+    regions.faults = (step, key) -> step.equals("Prewrite") && key.startsWith("n") && !faults.isEmpty()
+        ? faults.removeFirst()
+        : null;
+    await(start("a 1", "n 1"));
+    assertEquals(List.of(), faults);
+    assertEquals("[1, 1, +]", values("a", "n", "checkpoint"));
   }
 }

@@ -4,13 +4,24 @@ import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.get;
 import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.txn.Cursor;
+import io.vertikv.txn.Direction;
+import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.UnitCondition;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.lock.LockFirstTest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -119,5 +130,66 @@ class OpenTransactionTest {
     TestOperation second = get("n");
     begin(first, second).rollBack();
     assertEquals(List.of("0", "0"), List.of(first.result, second.result));
+  }
+
+  @Test
+  void conditionsAreNotTakenAfterAnOperationOrOnASnapshot() {
+    assertFalse(begin(get("a")).assume(List.of()));
+    OpenTransaction past = begin();
+    past.readAsOf(HistoryScope.ALL, 0, _ -> {}, _ -> {});
+    regions.replicas.loop.until(() -> past.asOf() != 0);
+    assertFalse(past.assume(List.of()));
+    assertTrue(begin().assume(List.of()));
+  }
+
+  private static final RegionFailure OTHER_SETTINGS = new RegionFailure.OtherSettings(
+      SharedSettings.NONE.changedTo(Bytes.utf8("other")));
+
+  /** The next check would compare with the value that this one has found, and not with the one that the client has seen. */
+  @Test
+  void aChangeIsAConflictAlthoughAnotherRegionRefusesTheSameCheckForItsSettings() {
+    OpenTransaction reader = begin(get("a"), get("n"));
+    regions.leader.run(put("a", "1"));
+    List<RegionFailure> faults = new ArrayList<>(List.of(OTHER_SETTINGS));
+    regions.faults = (_, key) -> key.equals("n") && !faults.isEmpty() ? faults.removeFirst() : null;
+    assertInstanceOf(RegionFailure.Conflict.class, commit(reader));
+    assertEquals(List.of("ReadUnits", "ReadUnits"), regions.steps.reversed().subList(0, 2));
+  }
+
+  /** The key "~" lies behind the ordered ones, so the settings place it. */
+  @Test
+  void aSnapshotIsTooOldOnceTheSettingsChangeWithinOneOperation() {
+    OpenTransaction past = begin();
+    past.readAsOf(HistoryScope.ALL, 0, _ -> {}, _ -> {});
+    regions.replicas.loop.until(() -> past.asOf() != 0);
+    regions.faults = (_, key) -> key.equals("a") ? OTHER_SETTINGS : null;
+    TestOperation both = new TestOperation(Mode.READ, null,
+        tx -> tx.get(bytes("~")) == null && tx.get(bytes("a")) == null);
+    past.submit(both);
+    assertEquals(new RegionFailure.TooOld(), commit(past));
+  }
+
+  @Test
+  void conditionsAreTakenOnlyOnce() {
+    OpenTransaction transaction = begin();
+    List<UnitCondition> absent = List.of(new UnitCondition(bytes("b"), UnitCondition.Kind.ABSENT, new byte[0], 0));
+    assertTrue(transaction.assume(absent));
+    assertFalse(transaction.assume(absent));
+  }
+
+  @Test
+  void aBackwardScanOfARangeThatLiesDirectlyBeforeItsEndFindsItsKey() {
+    byte[] key = HexFormat.of().parseHex("62" + "ff".repeat(9));
+    regions.leader.run(new TestOperation(Mode.WRITE, null, tx -> {
+      tx.put(key, bytes("found"));
+      return "OK";
+    }));
+    TestOperation scan = new TestOperation(Mode.READ, null, tx -> {
+      try (Cursor rows = tx.scan(new KeyRange(key, bytes("c")), Direction.BACKWARD)) {
+        return rows.next() ? TestOperation.text(rows.value()) : "none";
+      }
+    });
+    assertNull(commit(begin(scan)));
+    assertEquals("found", scan.result);
   }
 }

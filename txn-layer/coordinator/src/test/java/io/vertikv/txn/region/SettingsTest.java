@@ -236,4 +236,22 @@ class SettingsTest {
     regions.submitTo(bytes("a"), look);
     assertEquals(new SharedSettings(2, Bytes.utf8("x")), await(look));
   }
+
+  /** The key "~" lies behind the ordered ones, so the settings place it. */
+  @Test
+  void anOpenTransactionCannotGoOnByNewSettingsOnceItHasPlacedAKeyByTheOldOnes() {
+    regions.splitKnown("b");
+    OpenTransaction transaction = regions.coordinator.begin();
+    Step before = look("~");
+    transaction.submit(before);
+    transaction.flush();
+    await(before);
+    run(settle("1"));
+    run(look("a", "c"));
+    Step after = look("a");
+    transaction.submit(after);
+    transaction.flush();
+    replicas.loop.until(after::isDone);
+    assertInstanceOf(RegionFailure.Conflict.class, after.failure);
+  }
 }

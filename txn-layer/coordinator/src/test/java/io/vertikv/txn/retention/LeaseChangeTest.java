@@ -1,6 +1,7 @@
 package io.vertikv.txn.retention;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -113,5 +114,18 @@ class LeaseChangeTest {
     byte[] push = LeaseWire.encode(new LeaseWire.Push(dated, true));
     push[0]++;
     assertThrows(MalformedBytes.class, () -> LeaseWire.push(push));
+  }
+
+  @Test
+  void aCreationThatIsRepeatedAfterManyOtherCommandsStillFindsItsOwnLease() {
+    run(create(NAME, 5));
+    for (long issuedTs = 10; issuedTs < 110; issuedTs += 2) {
+      run(create(Bytes.utf8("other"), issuedTs));
+      run(new LeaseCommand.Drop(Bytes.utf8("other"), issuedTs + 1));
+    }
+    LeaseRecord before = record;
+    assertFalse(before.lastCommands().contains(5L));
+    assertEquals(LeaseAnswer.Verdict.DONE, run(create(NAME, 5)));
+    assertEquals(before, record);
   }
 }

@@ -1,12 +1,14 @@
 package io.vertikv.txn.route;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.MapTx;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
@@ -82,5 +84,16 @@ class ActionOperationTest {
   void anyRegionRefusesEarlierSettings() {
     region.settle(new SharedSettings(2, Bytes.EMPTY));
     assertThrows(SharedSettings.Differ.class, () -> scan(1, NO_PLACE).run(region));
+  }
+
+  @Test
+  void aStepOfAnotherVersionIsRefusedAndNoBytesAreNoOperationOfAStore() {
+    ByteWriter out = new ByteWriter();
+    scan(1, NO_PLACE).writeTo(out);
+    byte[] sent = out.toByteArray();
+    sent[1]++;
+    assertThrows(MalformedBytes.class, () -> ActionOperation.read(new ByteReader(sent), NO_PLACE));
+    ByteReader empty = new ByteReader(new byte[0]);
+    assertFalse(ActionOperation.isNext(empty) || Handover.isNext(empty) || ReplicationOperation.isNext(empty));
   }
 }

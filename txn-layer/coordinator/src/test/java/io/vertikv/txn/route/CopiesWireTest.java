@@ -81,9 +81,11 @@ class CopiesWireTest {
 
   @Test
   void whatNobodyWroteIsRefused() {
-    for (String text : new String[]{"a8 01 01 61 8080808008", "a8 02 01 61 03", "a8 01 01 61 03 00", "a8 01 05 61"})
+    for (String text : new String[]{"a8 01 01 61 8080808008", "a8 01 01 61 ffffffffffffffffff01", "a8 02 01 61 03",
+        "a8 01 01 61 03 00", "a8 01 05 61"})
       assertThrows(MalformedBytes.class, () -> read(text), text);
-    for (String text : new String[]{"03 01 62", "02 01 62", "02 01 62 01 01 02 07 09", "02 01 62 01 03 02 07"})
+    for (String text : new String[]{"03 01 62", "02 01 62 01 03 ffffffffffffffffff01", "02 01 62",
+        "02 01 62 01 01 02 07 09", "02 01 62 01 03 02 07"})
       assertThrows(MalformedBytes.class, () -> read(QUESTION).recall(hex(text)), text);
   }
 }

@@ -232,4 +232,28 @@ class DurableWaitTest implements RegionGateway {
     answerLate();
     assertEquals(List.of(2), told);
   }
+
+  @Test
+  void aRefusalThatComesAfterTheClientHasLeftAsksNoRegion() {
+    slow.add(3L);
+    DurableWait wait = awaitDurable();
+    pass(50);
+    wait.leave();
+    late.getFirst().accept(false);
+    pass(1_000);
+    assertEquals(0, questionsToRegion);
+  }
+
+  /** Without a route the number of replicas is not known, and the holders are a majority only together. */
+  @Test
+  void allHoldersMustSyncWhileTheRegionsRouteIsNotKnown() {
+    holders = List.of(1L, 2L);
+    failing.add(2L);
+    new SyncedWait(loop, this, syncs, SyncedWait.MAJORITY, _ -> ends++).begin(List.of(KeyRange.ALL), new RouteCache());
+    pass(1_000);
+    assertEquals(0, ends);
+    failing.clear();
+    pass(300);
+    assertEquals(1, ends);
+  }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.txn.route;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
@@ -52,5 +53,13 @@ class LeaderTrackerTest {
       tracker.attemptEnds();
     }
     return targets;
+  }
+
+  @Test
+  void aRouteWithoutStoresGivesNoTargetAndNobodyRefusesThen() {
+    RegionRoute empty = new RegionRoute(2, KeyRange.ALL, RegionEpoch.FIRST, 0, List.of());
+    assertFalse(tracker.set(true, null, empty));
+    tracker.refused();
+    assertFalse(tracker.despairs(empty));
   }
 }

@@ -94,6 +94,8 @@ public class Note implements RegionOperation, OutcomeCodec {
   /** One that cannot travel. */
   static Note bound(Mode mode, String text) { return new Note(mode, text, null); }
 
+  static Note bound(Mode mode, String text, Lane lane) { return new Note(mode, text, lane); }
+
   static RegionOperation decode(ByteReader in) {
     int mode = in.u8();
     if (mode >= Mode.values().length) throw new MalformedBytes("no mode " + mode);

@@ -3,14 +3,20 @@ package io.vertikv.txn.route;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.SingleKeys;
+import io.vertikv.txn.route.remote.OperationServer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OrderedLineTest {
   private static RouteConfig limited(int operationsMax, long windowBytes) {
@@ -481,5 +487,75 @@ class OrderedLineTest {
     cluster.replica(2).failing = null;
     cluster.time.pass(200);
     assertTrue(write.over);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWriteThatIsTooLongToFollowItsLeaderIsRefusedOnlyIfItCertainlyHasNotRun(boolean hasRun) {
+    RouteCluster cluster = RouteCluster.ledBy(1, limited(100, 1000));
+    Note large = Note.write("x".repeat(101));
+    Note small = Note.write("small");
+    cluster.replica(1).held = true;
+    cluster.run(large, small);
+    cluster.replica(1).held = false;
+    cluster.replica(1).loses = true;
+    if (!hasRun) cluster.leadSecretly(2);
+    cluster.replica(1).flush();
+    cluster.lead(2);
+    cluster.time.pass(100);
+    assertEquals(hasRun ? RegionFailure.Unknown.class : RegionFailure.TooLarge.class, large.failure.getClass());
+    assertEquals(hasRun ? List.of(large.text, "small") : List.of("small"), cluster.notebook.lines);
+    assertNull(small.failure);
+  }
+
+  @Test
+  void aReadForAnyReplicaGoesToTheLeaderWhileThisReplicaIsCutOff() {
+    RouteCluster cluster = RouteCluster.ledBy(2);
+    cluster.views.get(1L).is(0);
+    cluster.views.get(1L).relayed(2);
+    Note read = Note.anywhere("a", null);
+    cluster.run(read);
+    assertEquals("a at 2 after 0 read", read.result);
+  }
+
+  @Test
+  void aReadThatWaitsForAReplicaThatIsRemovedFailsAndItsLaneGoesOnInOrder() {
+    RouteCluster cluster = RouteCluster.ledBy(2);
+    Lane lane = new Lane();
+    Note read = Note.bound(Mode.READ, "read", lane);
+    cluster.replica(2).held = true;
+    cluster.run(Note.inLane(Mode.WRITE, "first", lane, 1), read, Note.inLane(Mode.WRITE, "second", lane, 1));
+    cluster.withoutReplica.add(1L);
+    cluster.views.get(1L).removed();
+    cluster.leadSecretly(3);
+    cluster.replica(2).held = false;
+    cluster.replica(2).flush();
+    cluster.time.pass(100);
+    assertInstanceOf(RegionFailure.NotLeader.class, read.failure);
+    assertEquals(List.of("first", "second"), cluster.notebook.lines);
+  }
+
+  @Test
+  void aLeaderWithALowerLimitRefusesALongWriteAndRunsTheNext() {
+    RouteCluster cluster = RouteCluster.ledBy(2);
+    LocalReplica replica = new LocalReplica(RouteCluster.REGION, 2, cluster.time.loop(), cluster.replica(2),
+        cluster.replica(2), null, cluster.views.get(2L));
+    cluster.servers.put(2L,
+        new OperationServer(
+            new OperationServer.Environment(replica.loop(), cluster.wire, _ -> replica, null, () -> true),
+            Note::decode, new SingleKeys(), limited(100, 1000).limits()));
+    Note[] notes = writes("x".repeat(101), "small");
+    cluster.run(notes);
+    assertInstanceOf(RegionFailure.TooLarge.class, notes[0].failure);
+    assertEquals(List.of("small"), cluster.notebook.lines);
+  }
+
+  @Test
+  void aRefusalThatSaysSomethingAboutTheOperationIsNoBounce() {
+    for (RegionFailure failure : List.of(new RegionFailure.SeveralRegions(),
+        new RegionFailure.OtherSettings(SharedSettings.NONE), new RegionFailure.Conflict(), new RegionFailure.TooOld(),
+        new RegionFailure.LockTimeout(), new RegionFailure.Deadlock("a circle"), new RegionFailure.IdleTimeout(),
+        new RegionFailure.Defect("a defect"), new RegionFailure.TooLarge(2, 1)))
+      assertFalse(LeaderChannel.bounces(failure), failure::toString);
   }
 }

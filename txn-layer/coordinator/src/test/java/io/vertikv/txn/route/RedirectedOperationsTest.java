@@ -66,4 +66,12 @@ class RedirectedOperationsTest {
     sentBack.refused(full, 3, null);
     assertFalse(sentBack.has(full.lane(), 3));
   }
+
+  @Test
+  void anOperationOfAnEarlierAttemptIsNotKeptBackAndForgetsNothing() {
+    Write refused = new Write(new Lane());
+    sentBack.refused(refused, 4, new RegionFailure.NotLeader(0));
+    assertFalse(sentBack.has(refused.lane(), 3));
+    assertTrue(sentBack.has(refused.lane(), 4));
+  }
 }

@@ -8,12 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RegionRoute;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -722,5 +725,74 @@ class RegionRouterTest {
     cluster.send(write("a.1"), write("x.1"), write("a.2"));
     assertEquals(flights + 1, cluster.wire.flights);
     cluster.time.settle();
+  }
+
+  @Test
+  void aReadThatWaitsForAnEarlierWriteKeepsItsPlaceInItsLaneThroughASplit() {
+    Lane lane = new Lane();
+    Note[] notes = {Note.on(Mode.WRITE, "x.1", lane, 1, false), Note.bound(Mode.READ, "x.2", lane),
+        Note.on(Mode.WRITE, "x.3", lane, 1, false)};
+    cluster.book(FIRST, 2).held = true;
+    cluster.run(notes);
+    cluster.split("m");
+    cluster.book(FIRST, 2).held = false;
+    cluster.book(FIRST, 2).flush();
+    cluster.time.pass(100);
+    done(notes);
+    assertEquals(List.of("x.1", "x.2", "x.3"), cluster.lines());
+  }
+
+  @Test
+  void aWriteThatTheLeaderLeavesToACoordinatorRunsThereOnce() {
+    cluster.runWide();
+    cluster.book(FIRST, 2).failing = new RegionFailure.SeveralRegions();
+    Note write = write("a.1");
+    cluster.run(write);
+    cluster.time.pass(100);
+    done(write);
+    assertEquals(List.of("a.1"), cluster.lines());
+  }
+
+  @Test
+  void anExclusiveOperationThatClosesNoRegionsIsRefusedOverSeveral() {
+    cluster.runWide();
+    cluster.split("m");
+    cluster.hear("a");
+    cluster.hear("x");
+    Note exclusive = Note.on(Mode.EXCLUSIVE, "ax.1", null, 1, false);
+    cluster.run(exclusive);
+    assertEquals(new RegionFailure.SeveralRegions(), exclusive.failure);
+  }
+
+  @Test
+  void aKeyIsLedHereOnlyIfItsRegionIsKnownAndTheReplicaOfThisStoreLeads() {
+    byte[] key = {'a'};
+    assertNull(cluster.router.ledHere(key));
+    cluster.lead(FIRST, 1);
+    assertEquals(KeyRange.ALL, cluster.router.ledHere(key));
+    cluster.split("m");
+    cluster.hear("x");
+    assertNull(cluster.router.ledHere(key));
+  }
+
+  @Test
+  void aRouterWithoutASenderOfBatchesRunsNothingInOne() {
+    List<Object> told = new ArrayList<>();
+    cluster.router.runInBatch(List.of(write("a.1")), told::add, told::add);
+    assertEquals(List.of(new BitSet()), told);
+    assertEquals(List.of(), cluster.lines());
+  }
+
+  /** Otherwise the next wait would ask only for the later writes, and promise copies that the earlier ones lack. */
+  @Test
+  void writesThatHadTooFewCopiesWhenTheTimeWasOverAreWaitedForAgain() {
+    Lane lane = new Lane();
+    lane.written().anywhere();
+    cluster.wire.deaf.add(2L);
+    List<Integer> told = new ArrayList<>();
+    cluster.router.awaitCopies(lane, 2, told::add).withdraw();
+    cluster.time.pass(200);
+    assertEquals(List.of(0), told);
+    assertEquals(List.of(KeyRange.ALL), lane.written().ranges(0));
   }
 }

@@ -31,7 +31,9 @@ class ReplicationWaitTest implements RegionGateway {
   private final List<RegionOperation> waiting = new ArrayList<>();
   private final ArrayDeque<Runnable> batches = new ArrayDeque<>();
   private final List<Integer> told = new ArrayList<>();
-  private final ReplicationWait wait = new ReplicationWait(new RouteTime().loop(), this, 3, told::add);
+  private final List<RegionOperation> looks = new ArrayList<>();
+  private final RouteTime time = new RouteTime();
+  private final ReplicationWait wait = new ReplicationWait(time.loop(), this, 3, told::add);
 
   private static byte[] key(int number) { return new ByteWriter().u32(number).toByteArray(); }
 
@@ -70,7 +72,7 @@ class ReplicationWaitTest implements RegionGateway {
   }
 
   @Override
-  public void submit(RegionOperation operation) { throw new AssertionError("no wait has failed"); }
+  public void submit(RegionOperation operation) { looks.add(operation); }
 
   @Override
   public void flush() {}
@@ -87,6 +89,7 @@ class ReplicationWaitTest implements RegionGateway {
     answer(waiting.getFirst(), 3);
     waiting.getFirst().completed();
     assertEquals(List.of(3), told);
+    assertEquals(List.of(), looks);
     assertEquals(regions, wait.holders().size());
   }
 
@@ -94,6 +97,7 @@ class ReplicationWaitTest implements RegionGateway {
   void fewRegionsWaitAtOnce() {
     begin(16);
     assertEquals(16, waiting.size());
+    assertEquals(List.of(), looks);
   }
 
   @Test
@@ -102,5 +106,50 @@ class ReplicationWaitTest implements RegionGateway {
     wait.leave();
     batches.remove().run();
     assertEquals(List.of(), waiting);
+    assertEquals(List.of(), looks);
+  }
+
+  @Test
+  void aBatchThatIsAnsweredAfterTheTimeTellsTheFewestCopiesOnce() {
+    begin(100);
+    wait.withdraw();
+    wait.withdraw();
+    batches.remove().run();
+    wait.withdraw();
+    time.pass(1_000);
+    assertEquals(List.of(2), told);
+    assertEquals(List.of(), waiting);
+  }
+
+  @Test
+  void aRegionThatIsLookedForWhenTheTimeIsOverTellsItsCopiesAndIsNotWaitedFor() {
+    begin(1);
+    waiting.removeFirst().failed(new RegionFailure.NotLeader(0));
+    wait.withdraw();
+    answer(looks.getFirst(), 2);
+    looks.getFirst().completed();
+    assertEquals(List.of(2), told);
+    assertEquals(List.of(), waiting);
+  }
+
+  @Test
+  void aRegionThatHasSplitOffIsOnlyLookedAtWhenTheTimeIsOver() {
+    wait.begin(List.of(new KeyRange(key(0), key(2))), new RouteCache());
+    wait.withdraw();
+    answer(waiting.getFirst(), 3);
+    waiting.removeFirst().completed();
+    assertEquals(List.of(), waiting);
+    answer(looks.getFirst(), 1);
+    looks.getFirst().completed();
+    assertEquals(List.of(1), told);
+  }
+
+  @Test
+  void aClientThatHasLeftIsNotToldWhenItsTimeIsOver() {
+    begin(1);
+    wait.leave();
+    wait.withdraw();
+    time.pass(1_000);
+    assertEquals(List.of(), told);
   }
 }

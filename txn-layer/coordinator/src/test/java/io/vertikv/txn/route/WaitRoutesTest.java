@@ -1,14 +1,21 @@
 package io.vertikv.txn.route;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.txn.SharedSettings;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.WaitingOperation;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,5 +104,54 @@ class WaitRoutesTest {
     narrow.time.pass(10);
     assertEquals(new RegionFailure.TooLarge(100, 99), wait.failure);
     assertEquals(0, narrow.wire.requests);
+  }
+
+  /** A blocked write that cannot be sent to another store. */
+  private static final class BoundWait extends TestOperation implements WaitingOperation {
+    private final Waiter place;
+
+    BoundWait(long waitedSeconds) {
+      super(Mode.WRITE, null, _ -> "served");
+      place = new Waiter("note", false, waitedSeconds * 1_000_000_000);
+    }
+
+    @Override
+    public void keys(Consumer<byte[]> each) { each.accept(new byte[]{'x'}); }
+
+    @Override
+    public Waiter waiter() { return place; }
+  }
+
+  private BoundWait awaitBound(long waitedSeconds) {
+    BoundWait wait = new BoundWait(waitedSeconds);
+    cluster.router.await(wait);
+    cluster.time.settle();
+    return wait;
+  }
+
+  @Test
+  void aWaitThatCannotTravelIsToldWhoLeads() {
+    assertEquals(new RegionFailure.NotLeader(2), awaitBound(0).failure);
+  }
+
+  @Test
+  void waitsThatHaveLastedLongAreNamedInAStreamOfTheirOwn() {
+    cluster.lead(FIRST, 1);
+    for (long seconds : List.of(0L, 10L, 11L)) assertEquals("served", awaitBound(seconds).result);
+    List<Long> streams = cluster.regionOf("x").seen.stream().map(RequestId::stream).toList();
+    assertEquals(streams.get(0), streams.get(1));
+    assertNotEquals(streams.get(0), streams.get(2));
+  }
+
+  @Test
+  void aLoopWithTooManyWaitsRefusesMoreUntilSomeHaveEnded() {
+    cluster.lead(FIRST, 1);
+    cluster.book(FIRST, 1).held = true;
+    for (int i = 0; i < 1 << 15; i++) cluster.router.await(new Note.Waiting("x.?"));
+    assertInstanceOf(RegionFailure.Busy.class, await().failure);
+    cluster.book(FIRST, 1).held = false;
+    cluster.book(FIRST, 1).flush();
+    cluster.time.settle();
+    expectServedAfter(0, 1);
   }
 }

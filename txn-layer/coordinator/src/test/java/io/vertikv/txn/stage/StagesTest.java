@@ -21,6 +21,7 @@ import io.vertikv.txn.action.Action;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.StageStep;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.Rows;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import java.util.ArrayList;
@@ -244,5 +245,23 @@ class StagesTest {
     for (int run = 0; run < 256; run++) assertNotNull(stage(new Union("t" + run, "a")));
     stages.want(new Union("u", "a"));
     assertInstanceOf(RegionFailure.Busy.class, prepare());
+  }
+
+  @Test
+  void aSourceWhoseFirstValueExceedsOneReadingIsRefused() {
+    region.put(bytes("a"), new byte[(int) ReadUnits.BYTES_MAX + 1]);
+    stages.want(new Union("t", "a"));
+    assertInstanceOf(RegionFailure.TooLarge.class, prepare());
+  }
+
+  @Test
+  void sourcesWhoseFirstRowsTogetherExceedTwoReadingsAreRefused() {
+    byte[] large = new byte[(int) ReadUnits.BYTES_MAX * 3 / 4];
+    for (String name : List.of("a", "b", "c")) {
+      source(name, 0);
+      region.put(row(name, "x"), large);
+    }
+    stages.want(new Union("t", "a", "b", "c"));
+    assertInstanceOf(RegionFailure.TooLarge.class, prepare());
   }
 }

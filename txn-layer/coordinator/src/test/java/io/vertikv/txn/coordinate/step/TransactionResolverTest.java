@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.Loop;
-import io.vertikv.txn.action.Decision;
+import io.vertikv.txn.Version;
 import io.vertikv.txn.action.Decision.Intent;
+import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
@@ -38,6 +39,8 @@ class TransactionResolverTest implements RegionGateway {
   private int checksOfPrimary;
   /** The record whose region has no leader; -1: none. */
   private int unreachable = -1;
+  /** The record whose region does not know its timestamp yet; -1: none. */
+  private int undecided = -1;
 
   private static byte[] key(int record) { return new ByteWriter().u64(record).toByteArray(); }
 
@@ -67,7 +70,8 @@ class TransactionResolverTest implements RegionGateway {
     if (states.get(record) == State.PREPARED && intent == Intent.COMMIT) states.set(record, State.COMMITTED);
     if (states.get(record) == State.PREPARED && intent == Intent.ROLLBACK) states.set(record, State.ROLLED_BACK);
     int others = record == 0 && states.get(0) != State.ROLLED_BACK ? states.size() - 1 : 0;
-    ByteWriter outcome = new ByteWriter().u8((int) states.get(record).dueMillis()).u64(TS)
+    ByteWriter outcome = new ByteWriter().u8((int) states.get(record).dueMillis())
+        .u64(record == undecided ? Version.UNDECIDED : TS)
         .sized(record == 0 ? new byte[0] : key(0)).varint(others);
     for (int other = 1; other <= others; other++) outcome.sized(key(other));
     decision.readOutcome(new ByteReader(outcome.toByteArray()));
@@ -153,5 +157,28 @@ class TransactionResolverTest implements RegionGateway {
     resolvers.getFirst().rollBack(key(0), List.of(key(1), key(2)), told::add);
     assertAllAre(State.COMMITTED);
     assertEquals(List.of(State.COMMITTED), told);
+  }
+
+  @Test
+  void aCoordinatorWhosePrimaryWasRolledBackCommitsNothingAndReleases() {
+    prepare(3);
+    states.set(0, State.ROLLED_BACK);
+    int[] releases = {0};
+    resolvers.getFirst().findTsAndCommit(key(0), () -> releases[0]++);
+    time.pass(100);
+    assertEquals(List.of(State.ROLLED_BACK, State.PREPARED, State.PREPARED), states);
+    assertEquals(1, releases[0]);
+  }
+
+  /** The transaction's timestamp is the greatest of its records'. */
+  @Test
+  void nothingIsCommittedWhileOneRecordHasNoTimestamp() {
+    prepare(3);
+    undecided = 2;
+    report(0, 1);
+    assertAllAre(State.PREPARED);
+    undecided = -1;
+    report(0, 1);
+    assertAllAre(State.COMMITTED);
   }
 }

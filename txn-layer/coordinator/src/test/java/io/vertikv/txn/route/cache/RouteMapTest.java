@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionRoute;
@@ -233,4 +234,19 @@ class RouteMapTest {
     int order = BY_EPOCH.compare(told, old);
     return order > 0 || (order == 0 && told.leaderStore() != 0);
   }
+
+  private static RegionRoute between(long region, String start, String end) {
+    return new RegionRoute(region, new KeyRange(Bytes.utf8(start).array(), Bytes.utf8(end).array()), RegionEpoch.FIRST,
+        1,
+        List.of(1L));
+  }
+
+  @Test
+  void aRangeIsNotCutAtALongKeyAndStaysCovered() {
+    RouteMap map = RouteMap.EMPTY.with(List.of(between(1, "", "long"), between(2, "long", "m"), between(3, "m", "")));
+    assertEquals(List.of(between(0, "", "m").range(), between(0, "m", "").range()), map.divide(KeyRange.ALL, 3, 1));
+  }
+
+  @Test
+  void anEmptyMapHasNoRouteToDraw() { assertNull(RouteMap.EMPTY.any(KeyRange.ALL, new Random(1))); }
 }

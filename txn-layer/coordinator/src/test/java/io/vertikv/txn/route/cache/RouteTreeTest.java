@@ -1,6 +1,7 @@
 package io.vertikv.txn.route.cache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
@@ -10,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,5 +36,13 @@ class RouteTreeTest {
     Set<RouteTree> old = new HashSet<>(nodes(before));
     assertEquals(levels, nodes(after).stream().filter(node -> !old.contains(node)).count());
     assertEquals(change, after.changesSince(before));
+  }
+
+  @Test
+  void aTreeWhoseRoutesAreAllRemovedIsEmpty() {
+    List<RegionRoute> routes = LongStream.range(0, 100).mapToObj(RouteTreeTest::route).toList();
+    RouteTree tree = RouteTree.empty(RouteTree.Order.REGION).with(List.of(), routes).with(routes, List.of());
+    assertEquals(0, tree.count());
+    assertNull(tree.region(1));
   }
 }

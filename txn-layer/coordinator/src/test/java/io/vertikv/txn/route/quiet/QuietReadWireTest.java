@@ -72,4 +72,11 @@ class QuietReadWireTest {
       assertThrows(MalformedBytes.class, () -> QuietReadResponse.decode(response, REQUEST));
     }
   }
+
+  @Test
+  void aPartWithTooManyKeysIsRefused() {
+    QuietReadRequest.Part part = new QuietReadRequest.Part(5, Collections.nCopies(QuietReadRequest.KEYS_MAX + 1, KEY));
+    byte[] request = new QuietReadRequest(0, List.of(part)).encode();
+    assertThrows(MalformedBytes.class, () -> QuietReadRequest.decode(request));
+  }
 }

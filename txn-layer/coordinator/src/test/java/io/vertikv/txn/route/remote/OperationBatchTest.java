@@ -25,6 +25,7 @@ import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.OperationBatchSender;
@@ -33,10 +34,11 @@ import io.vertikv.txn.route.RegionRouter;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.RouteTime;
 import io.vertikv.txn.route.cache.RouteCache;
-import io.vertikv.txn.route.wire.OperationBatchRequest;
 import io.vertikv.txn.route.wire.OperationBatchRequest.Item;
 import io.vertikv.txn.route.wire.OperationBatchRequest.Pace;
+import io.vertikv.txn.route.wire.OperationBatchRequest;
 import io.vertikv.txn.route.wire.OperationBatchResponse;
+import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.OperationRequest;
 import io.vertikv.txn.route.wire.OperationResponse;
 import io.vertikv.txn.route.wire.PortableOperation;
@@ -436,7 +438,7 @@ class OperationBatchTest implements Transport, RegionGateway {
 
   /** Bytes that are no answer, an answer for an operation that was not sent, and an outcome that is too short. */
   @ParameterizedTest
-  @ValueSource(strings = {"63", "0101090000", "0101000000"})
+  @ValueSource(strings = {"63", "0101090000", "0101ffffffffffffffffff010000", "0101000000"})
   void theWritesOfAnAnswerThatCannotBeReadAreRepeatedUnderTheirIds(String answer) {
     regions(6);
     mode = RegionOperation.Mode.WRITE;
@@ -463,5 +465,71 @@ class OperationBatchTest implements Transport, RegionGateway {
     List<Item> items = Collections.nCopies(OperationBatchRequest.ITEMS_MAX + 1, new Item(1, null, Bytes.EMPTY));
     byte[] request = new OperationBatchRequest(Pace.WRITES, items).encode();
     assertThrows(MalformedBytes.class, () -> OperationBatchRequest.decode(request));
+  }
+
+  @Test
+  void anOperationOfAnUnknownRegionOrThatCannotTravelIsAGap() {
+    regions(2);
+    RegionRouter router = new RegionRouter(home, this, _ -> null, routes, (_, _) -> {}, config, new Random(1));
+    router.sendBatches(new OperationBatchSender(
+        new OperationBatchSender.Environment(home, this, routes, _ -> null, version, servers.get(1L))));
+    TestOperation bound = new TestOperation(RegionOperation.Mode.READ, null, _ -> "") {
+      @Override
+      public void keys(Consumer<byte[]> each) { each.accept(key(1)); }
+    };
+    router.runInBatch(List.of(new KeyOperation(7), bound, new KeyOperation(1)), indexes -> done = indexes, _ -> {});
+    time.settle();
+    assertEquals(List.of(2), done.stream().boxed().toList());
+  }
+
+  @Test
+  void theLossOfAnotherStoreEndsNoBatchOfThisSender() {
+    regions(300);
+    sticks = key -> key % 3 == 1;
+    runAll();
+    servers.get(2L).disconnected(3);
+    sticks = _ -> false;
+    stuck.forEach(RegionOperation::completed);
+    time.settle();
+    assertEquals(List.of(), gaps());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"closed", "moved", "refused"})
+  void aWriteThatItsLoopDoesNotAdmitIsNeitherRunNorUncertain(String why) {
+    regions(1);
+    mode = RegionOperation.Mode.WRITE;
+    int[] looks = {0};
+    OperationBatchServer server = new OperationBatchServer(1, home, this, region -> {
+      boolean first = looks[0]++ == 0;
+      if (!first && why.equals("closed")) return null;
+      return new LocalReplica(region, 1, loops.get(!first && why.equals("moved") ? 1 : 0), this, null, null,
+          leaders.get(region));
+    });
+    server.readWith(loops.getFirst(), new OperationReader() {
+      @Override
+      public RegionOperation read(ByteReader in) { return new KeyOperation(in.u32()); }
+
+      @Override
+      public RegionFailure refusal(RegionOperation operation) {
+        return why.equals("refused") ? new RegionFailure.DiskFull("no room") : null;
+      }
+    });
+    List<OperationBatchResponse> answers = new ArrayList<>();
+    Item write = new Item(0, new RequestId(9, 5, false), Bytes.of(key(0)));
+    server.run(new OperationBatchRequest(Pace.WRITES, List.of(write)), home, answers::add);
+    time.settle();
+    assertEquals(List.of(OperationBatchResponse.NOTHING_DONE), answers);
+    assertEquals(0, runs);
+  }
+
+  @Test
+  void aQuestionForCopiesReachesItsRegionPastTheReaderOfCommands() {
+    regions(1);
+    sticks = _ -> true;
+    Item question = new Item(0, null, Bytes.of(HexFormat.of().parseHex("a8010400000000" + "00")));
+    servers.get(1L).run(new OperationBatchRequest(Pace.SHORT_READS, List.of(question)), home, _ -> {});
+    time.settle();
+    assertEquals(Set.of(0), batchedIds.keySet());
   }
 }

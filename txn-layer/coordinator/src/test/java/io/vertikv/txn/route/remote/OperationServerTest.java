@@ -1,6 +1,8 @@
 package io.vertikv.txn.route.remote;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.txn.route.RouteConfig;
@@ -20,5 +22,15 @@ class OperationServerTest {
     assertFalse(load.hasRoomFor(100_000, true, LIMITS));
     load.bytes = 2 * LIMITS.servedBytesMax();
     assertFalse(load.hasRoomFor(100, true, LIMITS));
+  }
+
+  @Test
+  void ordersWhoseHashesAreEqualStayApart() {
+    StreamOrders orders = new StreamOrders(10, () -> true);
+    StreamOrder order = orders.of(1, 0, 0);
+    orders.of(0, 1, 0);
+    orders.of(1, (1L << 32) - 1, 0);
+    assertEquals(3, orders.count());
+    assertSame(order, orders.of(1, 0, 0));
   }
 }

@@ -1,0 +1,96 @@
+package io.vertikv.txn.coordinate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.region.SingleKeys;
+import io.vertikv.txn.region.VirtualRegionLoop;
+import io.vertikv.txn.route.cache.RouteCache;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** The claims of two coordinators of one node on one unit. */
+class ClaimTest {
+  private static final Bytes UNIT = Bytes.utf8("a");
+
+  private final VirtualRegionLoop loop = new VirtualRegionLoop();
+  private final UnitClaims claims = new UnitClaims();
+  private final Coordinator first = coordinator();
+  private final Coordinator second = coordinator();
+
+  private Coordinator coordinator() {
+    Coordinator made = new Coordinator(new Coordinator.Environment(loop, null, new RouteCache(), new SingleKeys(), null,
+        new ReadTimestamps(), ClusterVersion.newest()), new SplittableRandom(1), 1, new TransactionCounters());
+    made.shareClaims(claims);
+    return made;
+  }
+
+  private static Claim taking(Coordinator owner) {
+    Claim claim = new Claim(owner);
+    claim.take(UNIT);
+    return claim;
+  }
+
+  @Test
+  void theUnitOfABlockedLoopGoesToAnotherBatchAndStaysThereWhenThatLoopGoesOn() {
+    Claim blocked = taking(first);
+    taking(second);
+    assertSame(blocked, claims.byUnit.get(UNIT));
+    assertTrue(blocked.keepsOut(second, loop.nanoTime()));
+
+    loop.elapse(first.answers().stuckMillis() + 1);
+    assertFalse(blocked.keepsOut(second, loop.nanoTime()));
+    Claim next = taking(second);
+    assertFalse(next.hasPredecessors());
+    blocked.release();
+    assertSame(next, claims.byUnit.get(UNIT));
+  }
+
+  @Test
+  void aBatchThatHasTakenNothingOverStartsAtOnce() {
+    int[] starts = {0};
+    taking(first).afterEarlierBatches(() -> starts[0]++);
+    assertEquals(1, starts[0]);
+  }
+
+  @Test
+  void aBatchThatHasStoppedWaitingDoesNotStartAgainWhenTheEarlierOneEnds() {
+    Claim slow = taking(first);
+    Claim overdue = new Claim(second);
+    overdue.takeOver(UNIT);
+    int[] starts = {0};
+    overdue.afterEarlierBatches(() -> starts[0]++);
+    loop.elapse(1);
+    assertEquals(0, starts[0]);
+    loop.elapse(first.answers().stuckMillis());
+    assertEquals(1, starts[0]);
+    slow.startSuccessors();
+    loop.elapse(1);
+    assertEquals(1, starts[0]);
+  }
+
+  @Test
+  void theTimesOfCommitsAreForgottenWhenTheyAreMany() {
+    claims.committed(UNIT, 7);
+    assertEquals(7, claims.nanosUntilLastCommit(UNIT, 0));
+    for (int i = 0; i < 4_096; i++) claims.committed(Bytes.utf8("k" + i), 8);
+    assertEquals(0, claims.nanosUntilLastCommit(UNIT, 0));
+  }
+
+  @Test
+  void severalWaitsForProvisionalChangesShareOneSecond() {
+    ProvisionalWait wait = new ProvisionalWait();
+    wait.begin(loop, ended -> loop.schedule(600, ended), () -> {});
+    loop.elapse(700);
+    assertTrue(wait.isAllowed(loop));
+    boolean[] over = {false};
+    wait.begin(loop, _ -> {}, () -> over[0] = true);
+    loop.elapse(301);
+    assertTrue(over[0]);
+    assertFalse(wait.isAllowed(loop));
+  }
+}
