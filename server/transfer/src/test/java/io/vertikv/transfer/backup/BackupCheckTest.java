@@ -1,5 +1,6 @@
 package io.vertikv.transfer.backup;
 
+import static io.vertikv.transfer.copy.CannedServer.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,5 +102,30 @@ class BackupCheckTest {
     Files.writeString(folder.resolve("notes"), "text");
     Files.writeString(Files.createDirectory(folder.resolve("lost+found")).resolve("file"), "text");
     assertEquals(1, storage().list().size());
+  }
+
+  @Test
+  void aCheckBesideEndlessPrunesEndsWithoutAVerdict() throws IOException {
+    for (long ts = 10; ts <= 50; ts += 10) write(ts, ts);
+    BackupStorage pruned = new BackupStorage() {
+      @Override
+      public void put(String name, byte[] content) throws IOException { storage().put(name, content); }
+
+      @Override
+      public byte[] get(String name) throws IOException {
+        delete(name);
+        return storage().get(name);
+      }
+
+      @Override
+      public NavigableMap<String, Long> list() throws IOException { return storage().list(); }
+
+      @Override
+      public void delete(String name) throws IOException { storage().delete(name); }
+
+      @Override
+      public void close() {}
+    };
+    assertFails("not all were checked", () -> BackupCheck.run(pruned, report));
   }
 }

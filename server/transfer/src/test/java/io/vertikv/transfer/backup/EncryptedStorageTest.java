@@ -2,12 +2,16 @@ package io.vertikv.transfer.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.CopyRuntime;
 import io.vertikv.transfer.copy.PastReader;
+import io.vertikv.transfer.load.Report;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +20,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,5 +84,30 @@ class EncryptedStorageTest {
         assertThrows(DamagedBackup.class, () -> storage.get(name));
       }
     }
+  }
+
+  @Test
+  void aFileThatIsTooLongIsNoKeyFileThoughItBeginsWithAKey() throws IOException {
+    Path file = keyFile(KEY + "\n".repeat(64 << 10));
+    String message = assertThrows(IllegalArgumentException.class, () -> BackupKeyFile.read(file)).getMessage();
+    assertTrue(message.contains("is too long for a key file"), message);
+  }
+
+  @Test
+  void aFolderThatOnlyEndsLikeAnEncryptedSetIsIgnored() throws IOException {
+    new FolderStorage(folder).put("notes-key-0123456789abcdef/file", new byte[1]);
+    new FolderStorage(folder).put("notes/file", new byte[1]);
+    assertEquals(List.of(), BackupSet.allIn(new FolderStorage(folder)));
+    assertEquals(Map.of(), storage(KEY).list());
+  }
+
+  @Test
+  void aBackupIsFoundByTheNameOfItsFolder() throws IOException {
+    BackupStorage storage = storage(KEY);
+    backUp(storage, 10);
+    backUp(storage, 20);
+    Report report = new Report(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()));
+    String name = files().getLast().substring(0, files().getLast().indexOf('/'));
+    assertEquals(Timestamps.of(20_000, 0), new BackupMoment(storage, name, Long.MAX_VALUE, report).ts());
   }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.transfer.backup;
 
+import static io.vertikv.transfer.copy.CannedServer.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -71,5 +72,11 @@ class OlderClusterTest {
   void aCopyThatDoesNotLearnItsDateCountsAsNewerThanAnyBackup() throws IOException {
     RespReply undated = RespReply.bulk(JsonObject.of("copiedTs", Long.MAX_VALUE).encode());
     assertEquals(Long.MAX_VALUE, FolderOrigin.copiedTs(CannedServer.linkTo(_ -> undated)));
+  }
+
+  @Test
+  void anUnexpectedErrorIsNotTakenForAClusterWithoutSettings() {
+    assertFails("ERR broken",
+        () -> ClusterSettings.of(CannedServer.linkTo(_ -> RespReply.error("ERR broken")), report::lost));
   }
 }

@@ -5,13 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.transfer.copy.PastReader;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Parts that match the checksum in their manifest, and are still no parts. */
 class PartFileTest {
@@ -71,5 +76,31 @@ class PartFileTest {
     assertThrows(EOFException.class, () -> PartFile.read("part", file, _ -> {
       throw new EOFException("the cluster has closed the connection");
     }));
+  }
+
+  @Test
+  void aPartOfALaterVersionIsNotGuessedAt() throws IOException {
+    byte[] content = content(WriteCommand.of(0, "DEL", "key"));
+    content[0] = 3;
+    assertEquals("part was written by a later version of VertiKV", damage(gzip(content)));
+  }
+
+  @Test
+  void theLastLengthOfSeveralJoinedFilesIsNotTakenForTheWhole() throws IOException {
+    byte[] whole = gzip(content(WriteCommand.of(0, "DEL", "key")));
+    assertEquals("part is damaged: it has another length than it says",
+        damage(new ByteWriter().raw(whole).raw(whole).toByteArray()));
+  }
+
+  @Test
+  void aCommitInSeveralPagesIsReadWhole(@TempDir Path folder) throws IOException {
+    FolderStorage storage = new FolderStorage(folder);
+    PartFile file = new PartFile(storage, "set", 0, false);
+    for (String key : List.of("a", "b")) file.add(new PastReader.Commit(7, List.of(WriteCommand.of(0, "DEL", key))));
+    byte[] stored = storage.get("set/" + file.finish().getFirst().name());
+    assertEquals(2, PartGzip.unpack(stored)[0]);
+    List<String> keys = new ArrayList<>();
+    PartFile.read("part", stored, page -> keys.add(page.commands().getFirst().text(1)));
+    assertEquals(List.of("a", "b"), keys);
   }
 }

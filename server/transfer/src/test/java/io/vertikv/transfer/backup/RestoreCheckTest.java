@@ -29,4 +29,7 @@ class RestoreCheckTest {
         RestoreCheck.lackOfDisk(List.of(small, store("serving", 1_000, 0).put("gateway", true)), 1, 100).isPresent());
     assertTrue(RestoreCheck.lackOfDisk(List.of(small, store("serving", 0, 0).putNull("disk")), 1, 100).isEmpty());
   }
+
+  @Test
+  void noListedStoreIsNoProofOfAFullDisk() { assertTrue(RestoreCheck.lackOfDisk(List.of(), 3, 100).isEmpty()); }
 }

@@ -2,22 +2,33 @@ package io.vertikv.transfer.compare;
 
 import static io.vertikv.transfer.copy.CannedServer.NIL;
 import static io.vertikv.transfer.copy.CannedServer.assertFails;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.datatype.all.DataTypes;
 import io.vertikv.redis.index.CatalogCommands;
+import io.vertikv.redis.rdb.RdbPayload;
+import io.vertikv.redis.rdb.RdbValue;
+import io.vertikv.redis.type.stream.StreamId;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.ExtraData;
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.load.KeySelection;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Comparisons with servers of other kinds: an old Redis, a Redis Cluster, and versions of RediSearch. */
@@ -229,5 +240,106 @@ class KeyComparisonTest {
     assertTrue(differences().getFirst().startsWith("raw keys (\"a\"): only at the source;"));
     assertTrue(
         differences(target.listen(), source.listen()).getFirst().startsWith("raw keys (\"a\"): only at the target;"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10000, 1", "3, 3000000"})
+  @Tag("slow")
+  void manyOrLongSuspectsAreReportedBeforeTheScanEnds(int keys, int keyBytes) throws IOException {
+    source.on("INFO keyspace", "db0:keys=1").on("TYPE", "+string").on("PTTL", -1).on("SCAN", "-ERR one page is enough")
+        .on("SCAN 0", List.of("7", IntStream.range(0, keys).mapToObj(i -> i + "k".repeat(keyBytes)).toList()));
+    target.on("TYPE", "+none").on("PTTL", -2);
+    differencesMax = 1;
+    assertEquals(1, differences().size());
+    assertEquals(List.of(), target.heard("SCAN"));
+  }
+
+  private void bothHold(String type) {
+    for (CannedServer side : List.of(source, target)) {
+      holdsString(side, "");
+      side.on("TYPE", "+" + type).on("ZCARD", 2).on("HLEN", 1).on("XLEN", 1);
+    }
+  }
+
+  private void assertDiffers(String how) throws IOException {
+    List<String> found = differences();
+    assertTrue(found.size() == 1 && found.getFirst().contains(how), found::toString);
+  }
+
+  @Test
+  void aSortedSetThatShrinksWhileItIsReadDiffers() throws IOException {
+    bothHold("zset");
+    source.on("ZRANGE", List.of("a", "1", "b", "2"));
+    target.on("ZRANGE", List.of("a", "1"));
+    assertDiffers("the member of rank 1");
+  }
+
+  @Test
+  void anEmptyPageDoesNotEndTheScanOfAHash() throws IOException {
+    bothHold("hash");
+    source.on("HSCAN k 0", List.of("5", List.of())).on("HSCAN k 5", List.of("0", List.of("f", "v")));
+    target.on("HMGET k f", List.of("w"));
+    assertDiffers("the field \"f\"");
+  }
+
+  @Test
+  void aDocumentThatBecomesAStringWhileItIsReadCannotBeCompared() throws IOException {
+    bothHold("ReJSON-RL");
+    String text = new String(RdbPayload.encode(new RdbValue.Text(new byte[1])), ISO_8859_1);
+    for (CannedServer side : List.of(source, target)) side.on("DUMP", text);
+    assertDiffers("it was replaced meanwhile");
+  }
+
+  private static String document(String json) {
+    byte[] body = new ByteWriter().u8(5).sized(json.getBytes(ISO_8859_1)).u8(0).toByteArray();
+    return new String(RdbPayload.encode(new RdbValue.OfModule(DataTypes.module("ReJSON-RL").id(), body)), ISO_8859_1);
+  }
+
+  @Test
+  void documentsAreComparedByTheirValues() throws IOException {
+    bothHold("ReJSON-RL");
+    source.on("DUMP", document("[1]"));
+    target.on("DUMP", document("[1]"), document("[2]"));
+    assertEquals(List.of(), differences());
+    assertDiffers("the values differ");
+  }
+
+  private static List<Object> stream(List<?> entries, Object... groups) {
+    return List.of("entries", entries, "groups", List.of(groups));
+  }
+
+  private static List<Object> group(Object... pending) {
+    return List.of("name", "g", "pel-count", 1, "consumers", List.of(), "pending", List.of(pending));
+  }
+
+  @Test
+  void aGroupOrAPendingEntryThatOneStreamLacksIsNamed() throws IOException {
+    bothHold("stream");
+    source.on("XINFO", stream(List.of()), stream(List.of(), group()), stream(List.of(), group()));
+    target.on("XINFO", stream(List.of(), group()), stream(List.of()),
+        stream(List.of(), group(List.of("1-1", "c", 5, 1))));
+    assertDiffers("the group \"g\" is only at the target");
+    assertDiffers("the group \"g\" is only at the source");
+    assertDiffers("a pending entry");
+  }
+
+  @Test
+  void noPageFollowsTheGreatestIdOfAStream() throws IOException {
+    bothHold("stream");
+    for (CannedServer side : List.of(source, target))
+      side.answering("XINFO", line -> stream(Collections.nCopies(
+          Integer.parseInt(line.substring(line.lastIndexOf(' ') + 1)), List.of(StreamId.MAX.toString(), List.of()))));
+    assertEquals(List.of(), differences());
+  }
+
+  @Test
+  void rawKeysAreNotReadOnAfterTheLastDifferenceThatIsWanted() throws IOException {
+    holdsRawKeys(source);
+    holdsRawKeys(target);
+    List<String> page = IntStream.range(1_000, 2_000).boxed().flatMap(i -> Stream.of("a" + i, "v")).toList();
+    source.on("RAW.SCAN", List.of("b", page), "-ERR one page is enough").on("RAW.PTTL", -1);
+    target.on("RAW.PTTL", -2);
+    differencesMax = 1;
+    assertDiffers("only at the source");
   }
 }

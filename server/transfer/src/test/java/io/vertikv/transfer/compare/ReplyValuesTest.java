@@ -24,4 +24,10 @@ class ReplyValuesTest {
   void aLongListIsShownInPart() {
     assertEquals("[0 1 2 3 4 5 6 7 ...]", ReplyValues.shown(RespReply.array(numbers(9))));
   }
+
+  @Test
+  void aReplyWithoutAStringStillTakesMemory() {
+    assertEquals(3L * ReplyValues.OVERHEAD_BYTES + 2,
+        ReplyValues.bytes(RespReply.array(RespReply.NIL, RespReply.bulk("ab"))));
+  }
 }

@@ -1,5 +1,7 @@
 package io.vertikv.transfer.copy;
 
+import static io.vertikv.transfer.copy.CannedServer.HANG_UP;
+import static io.vertikv.transfer.copy.CannedServer.NIL;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +11,8 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.protocol.RespEncoder;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
+import io.vertikv.txn.fence.WriteFence;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -75,6 +79,12 @@ public final class CannedServer implements RespLink.Opener, Closeable {
         .on("WRITE-DEADLINE", "-ERR unknown command")
         .on("CONFIG GET proto", List.of("", Long.toString(wordBytesMax)))
         .on("CONFIG GET client", List.of("", Long.toString(commandBytesMax + LoadLimits.REPLAY_BYTES)));
+  }
+
+  /** The reply to STANDBY GET of a cluster with this write fence. */
+  public static List<Object> settings(long writer, String role) {
+    byte[] fence = new WriteFence(writer, Bytes.utf8(role)).writeTo(new ByteWriter()).toByteArray();
+    return List.of(1, new String(fence, ISO_8859_1));
   }
 
   /** Asserts that the work fails with a message that has this part. */

@@ -393,4 +393,20 @@ class BackupScheduleTest {
     assertEquals(List.of("61s", "90m", "25h", "2d"),
         Stream.of(61L, 5_400L, 25 * HOUR, 2 * DAY).map(ScheduleTerms::span).toList());
   }
+
+  @Test
+  void aMarkThatIsNotInForceYetIsNew() {
+    pass(HOUR);
+    assertEquals(0, ages.ageMillis(1));
+  }
+
+  @Test
+  void onlyAPlanWithIncrementsHasOneToCome() {
+    set(plan("/b", DAY, HOUR, 2));
+    assertEquals("FP", play(10));
+    ScheduleRun run = board.schedule().run();
+    assertTrue(run.millisUntil(ScheduleStep.INCREMENTAL, plan("/b", DAY, HOUR, 2).terms(), _ -> 0).isPresent());
+    assertTrue(run.millisUntil(ScheduleStep.INCREMENTAL, plan("/b", DAY, 0, 2).terms(), _ -> 0).isEmpty());
+    assertTrue(run.millisUntil(ScheduleStep.PRUNE, plan("/b", DAY, HOUR, 2).terms(), _ -> 0).isEmpty());
+  }
 }

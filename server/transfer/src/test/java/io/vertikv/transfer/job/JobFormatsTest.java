@@ -144,4 +144,23 @@ class JobFormatsTest {
     answer[answer.length - 1] = 99;
     assertThrows(MalformedBytes.class, () -> WorkAnswer.decode(answer));
   }
+
+  @Test
+  void anEntryOrAnOrderOfAnUnknownKindIsRefused() {
+    assertThrows(MalformedBytes.class, () -> JournalEntry.decode(HexFormat.of().parseHex("01016a63"), "j"));
+    ByteWriter out = new ByteWriter();
+    job("b", new JobOrder.BackUp(true, 48)).order().writeTo(out);
+    byte[] order = out.toByteArray();
+    order[order.length - 3] = 99;
+    assertEquals("a job of unknown kind 99",
+        assertThrows(MalformedBytes.class, () -> JobOrder.readFrom(new ByteReader(order))).getMessage());
+  }
+
+  @Test
+  void aRepeatedLineIsNoFurtherLineAlsoWhenThereIsNoRoom() {
+    JobProgress full = JobProgress.NONE;
+    for (int i = 0; i < 6; i++) full = full.withLine(false, i + "x".repeat(1_000));
+    assertEquals(full, full.withLine(false, full.lines().getFirst().text()));
+    assertTrue(full.withLine(false, "new").lines().getLast().text().startsWith("further lines"));
+  }
 }

@@ -1,6 +1,8 @@
 package io.vertikv.transfer.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.store.background.BackgroundShare;
@@ -90,5 +92,22 @@ class JobPaceTest implements CopyRuntime {
   @Override
   public RespLink connect(RedisServer server, int connectMillis, int silenceMillis) {
     throw new UnsupportedOperationException();
+  }
+
+  @Test
+  void aPausedJobPassesNoPageAndAStoppedOneEnds() throws InterruptedIOException {
+    RespLink.Opener cluster = () -> null;
+    JobNode node = new JobNode(1, cluster.in(this), null, null, false, 2, 4L << 30, null, background);
+    long resumedNanos = TimeUnit.MINUTES.toNanos(1);
+    CopyPace pace = new JobPace(node, new JobOptions(Map.of()).order(ClusterJobs.JobKind.BACKUP, "/backups", ""),
+        () -> nowNanos < resumedNanos).forThread();
+    pace.pass(1);
+    assertTrue(nowNanos >= resumedNanos);
+    Thread.currentThread().interrupt();
+    try {
+      assertThrows(InterruptedIOException.class, () -> pace.pass(1));
+    } finally {
+      assertTrue(Thread.interrupted());
+    }
   }
 }

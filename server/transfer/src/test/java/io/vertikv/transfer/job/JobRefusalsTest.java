@@ -1,5 +1,7 @@
 package io.vertikv.transfer.job;
 
+import static io.vertikv.transfer.copy.CannedServer.assertFails;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,11 +11,19 @@ import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.resp.shared.PasswordCipher;
+import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.CopyPace;
 import io.vertikv.transfer.backup.FolderStorage;
 import io.vertikv.transfer.copy.CannedServer;
+import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.load.Report;
+import io.vertikv.txn.fence.RestoreMark;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
@@ -97,5 +107,29 @@ class JobRefusalsTest {
     assertEquals(JobFailure.CauseKind.FINAL, JobFailure.of(new Refusal("NOPERM no")).kind());
     assertEquals(new JobFailure(JobFailure.CauseKind.FINAL, "java.lang.IllegalStateException: defect"),
         JobFailure.of(new IllegalStateException("defect")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, true, true", "7, false, false", "0, true, false", "-2, true, false"})
+  void onlyTheMarkWithTheTokenOfAClaimIsTheFenceOfAJob(long writer, boolean marked, boolean isHeld) throws IOException {
+    CannedServer cluster = new CannedServer().on("STANDBY GET",
+        CannedServer.settings(writer, marked ? RestoreMark.addedTo("") : "{}"));
+    assertEquals(isHeld, RestoreFence.isHeldByJob(cluster.link()));
+  }
+
+  @Test
+  void anOperatorWhoDoesNotFollowAJobSeesOnlyItsWarnings() throws IOException {
+    StringWriter said = new StringWriter();
+    ClusterLink link = new CannedServer().on("JOB LIST",
+        "[{\"lines\": [{\"warning\": false, \"text\": \"a\"}, {\"warning\": true, \"text\": \"b\"}]}]").link();
+    new JobClient(link).showWarnings("j", new Report(new PrintWriter(said), new PrintWriter(said)));
+    assertEquals("vertikv: b", said.toString().strip());
+  }
+
+  @Test
+  void aSetThatANodeDoesNotSeeIsNoDamage() {
+    byte[] first = new ByteWriter().raw("set".getBytes(UTF_8)).u64(0).toByteArray();
+    assertFails("this node does not see set", () -> new SetVerifier(null)
+        .damageIn(new KeyRange(first, KeyRange.ALL.end()), new FolderStorage(folder), CopyPace.UNLIMITED));
   }
 }

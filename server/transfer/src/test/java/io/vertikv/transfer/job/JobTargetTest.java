@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.resp.shared.PasswordCipher;
+import io.vertikv.transfer.backup.BackupStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,5 +70,21 @@ class JobTargetTest {
     assertEquals("[\"id\",\"sesame\",\"\",\"\"]", cipher.decrypt(target.sealed()).orElseThrow());
     assertEquals(secrets, TargetSecrets.of(target, cipher));
     assertThrows(IOException.class, () -> TargetSecrets.of(target, PasswordCipher.withoutSecret()));
+  }
+
+  @Test
+  void aFileNamedVersionAloneMakesNoDataFolder() throws IOException {
+    Files.createFile(folder.resolve("VERSION"));
+    NodeStorages storages = new NodeStorages(Files.createDirectories(folder.resolve("data")), true);
+    try (BackupStorage storage = storages.open(order(folder + "/b", Map.of()).target(), TargetSecrets.NONE, _ -> {})) {
+      storage.put("set/file", new byte[1]);
+    }
+    assertTrue(Files.exists(folder.resolve("b/set/file")));
+  }
+
+  @Test
+  void aNodeWithoutAClientForS3HasNoEndpointOfItsOwn() throws IOException {
+    for (boolean embedded : List.of(true, false))
+      assertEquals(Optional.empty(), new NodeStorages(folder, embedded).ownEndpoint());
   }
 }

@@ -4,19 +4,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.CommitCursor;
 import io.vertikv.resp.change.SnapshotCursor;
 import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.transfer.backup.BackupManifest;
+import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.ClusterSettings;
 import io.vertikv.transfer.backup.FolderStorage;
+import io.vertikv.transfer.backup.PartFile;
 import io.vertikv.transfer.backup.SnapshotPoint;
 import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.CopyRuntime;
 import io.vertikv.transfer.copy.CopyState;
+import io.vertikv.transfer.copy.PastReader;
+import io.vertikv.transfer.load.Report;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -69,5 +77,23 @@ class UnitAttemptTest {
     }, new UnitTask.StoreCommits(SET, "a"), JobRanges.of(10, 20)).run();
     assertEquals(List.of(JobRanges.of(10, 12)), result.ranges());
     assertEquals(PAGES_PER_UNIT + 1, result.parts().stream().mapToLong(BackupManifest.Part::count).sum());
+  }
+
+  @Test
+  void aUnitOfARestoreCountsAllRefusedKeysAndNamesTheFirst() throws IOException {
+    FolderStorage storage = new FolderStorage(folder);
+    PartFile file = new PartFile(storage, SET, 0, true);
+    for (int i = 0; i < 12; i++) file.add(new PastReader.Commit(1, List.of(WriteCommand.of(9, "RAW.SET", i, "v"))));
+    new BackupManifest(SET, 1, BackupManifest.Source.UNKNOWN, file.finish(), List.of(), List.of(), ClusterSettings.NONE)
+        .writeTo(storage);
+    Report report = new Report(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()));
+    BackupMoment.Pin pin = new BackupMoment(storage, null, Long.MAX_VALUE, report).pin();
+    UnitResult result = attempt(request -> switch (request.name()) {
+      case "SELECT" -> RespReply.error("ERR DB index is out of range");
+      case "CONFIG" -> RespReply.array(RespReply.bulk(""), RespReply.bulk("100000"));
+      default -> RespReply.OK;
+    }, new UnitTask.ReadFiles(UnitTask.FileUse.LOAD, pin), JobRanges.of(0, 1)).run();
+    assertEquals(12, result.losses());
+    assertEquals(10, result.firstLost().size());
   }
 }

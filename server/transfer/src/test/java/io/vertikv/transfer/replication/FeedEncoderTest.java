@@ -109,4 +109,11 @@ class FeedEncoderTest {
     out.pad(1L << 40);
     assertEquals(256, out.length() >> 10);
   }
+
+  @Test
+  void aSwapThatNamesDatabaseZeroLastAlsoRebuildsTheIndexes() throws IOException {
+    FeedEncoder out = encoder(FeedEncoder.Receiver.OTHER);
+    sent(out, false, "0 " + CREATE, "1 " + CREATE);
+    assertEquals("| SWAPDB 1 0 | FT._DROPINDEXIFX i | " + CREATE, sent(out, false, "-1 SWAPDB 1 0"));
+  }
 }

@@ -73,4 +73,12 @@ class FollowGuardTest {
     cluster.on(READ, "2 FOLLOWING");
     assertThrows(ProtocolException.class, () -> FollowGuard.admit(link, 1, true));
   }
+
+  @Test
+  void aLeaseThatAnOlderProgramHasLeftWithoutARecordIsGivenUpToo() throws IOException {
+    cluster.on("RETENTION LIST", LEASES);
+    assertEquals(RespReply.OK, FollowGuard.stopIdle(link, 1, true));
+    assertEquals(List.of("RETENTION DROP " + Following.LEASE), cluster.heard("RETENTION DROP"));
+    assertTrue(cluster.heard(READ + " ").getLast().contains("SWITCHED"));
+  }
 }

@@ -3,8 +3,12 @@ package io.vertikv.transfer.replication;
 import static io.vertikv.transfer.copy.CannedServer.assertFails;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.index.CatalogCommands;
 import io.vertikv.redis.rdb.ByteSource;
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.CommandStream;
 import java.io.ByteArrayInputStream;
@@ -41,5 +45,39 @@ class FullCopyTest {
     assertEquals(1, cluster.heard("RESTORE-KEYS").size());
     assertEquals(List.of(), cluster.heard("FUNCTION"));
     assertEquals(List.of(), cluster.heard("SCRIPT"));
+  }
+
+  @Test
+  void onlyTheFirstMasterBringsTheCommandsOnIndexes() throws IOException {
+    CannedServer cluster = CannedServer.cluster(1_000, 10_000);
+    for (int slot = 0; slot < 2; slot++) {
+      BitSet slots = new BitSet();
+      slots.set(slot);
+      try (BulkLoader loader = new BulkLoader(cluster, 1, 4 << 10, _ -> {})) {
+        new FullCopy(new MasterShard(null, slots), loader, null, new Losses())
+            .command(WriteCommand.of(0, CatalogCommands.CREATE, "of-" + slot));
+        loader.finish();
+      }
+    }
+    assertEquals(List.of(CatalogCommands.CREATE + " of-0"), cluster.heard("FT."));
+  }
+
+  @Test
+  void allLossesAreCountedAndTheirNoteFitsIntoACheckpoint() {
+    Losses losses = new Losses();
+    losses.reset(1_000, "earlier");
+    for (int i = 0; i < 100; i++) losses.add("a key with a long name");
+    String checkpoint = FollowCheckpoint.position(1, "a".repeat(40), 2, 3) + losses.note();
+    assertEquals(1_100, FollowCheckpoint.parse(checkpoint).orElseThrow().losses());
+    assertTrue(checkpoint.length() <= 1_024, checkpoint);
+  }
+
+  @Test
+  void aDumpedValueEndsBeforeItsFooter() throws IOException {
+    ByteSource reply = bytes("v" + "f".repeat(10) + "\r\n+");
+    DumpedValue value = new DumpedValue(reply, 11);
+    assertEquals(List.of((int) 'v', -1), List.of(value.read(), value.read()));
+    value.skipRest();
+    assertEquals('+', reply.peek());
   }
 }

@@ -9,6 +9,7 @@ import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.standby.Ancestry;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -84,5 +85,19 @@ class LineageTest {
     Lineage.checkFeed(cluster.link(), id);
     follows(100_000, "up");
     assertFails("follows another master", () -> Lineage.checkFeed(cluster.link(), id));
+  }
+
+  @Test
+  void aClusterThatTellsNothingOfItselfIsNotTakenForTheSourceOfAReplica() throws IOException {
+    cluster.on("REPLAY", "-NOPERM no").on("INFO", "raft_store:1");
+    replica.on("INFO", replicaOf(cluster.listen(), CUT_ID));
+    assertEquals(NAMED, Lineage.through(replica.listen(), false));
+  }
+
+  @Test
+  void aClusterWhoseFollowingHasLapsedFeedsItsFormerMaster() throws IOException {
+    follows(1, "down");
+    cluster.on("RETENTION LIST", List.of()).on("REPLAY identity", "bbbbbbbb");
+    assertEquals(Ancestry.NONE, Lineage.feedId(cluster.link(), CUT_ID).ancestry());
   }
 }

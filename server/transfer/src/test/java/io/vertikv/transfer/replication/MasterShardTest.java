@@ -9,6 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.index.CatalogCommands;
+import io.vertikv.redis.rdb.KeyPart;
+import io.vertikv.redis.rdb.RdbPayload;
+import io.vertikv.redis.rdb.RdbValue;
 import io.vertikv.redis.replay.BatchedKey;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.CannedServer;
@@ -96,5 +99,17 @@ class MasterShardTest {
 
   private static List<Object> index(String name) {
     return List.of(List.of(CatalogCommands.CREATE, name, "SCHEMA", "f", "TEXT"));
+  }
+
+  @Test
+  void aKeyInSeveralPartsIsRemovedOnce() throws IOException {
+    List<Object> later = new ArrayList<>(List.of(0));
+    new KeyPart(0, "b".getBytes(ISO_8859_1), 1, 0, RdbPayload.encode(new RdbValue.Text(new byte[1]))).toCommand()
+        .words()
+        .forEach(word -> later.add(new String(word, ISO_8859_1)));
+    CannedServer cluster = CannedServer.cluster(1_000, 10_000).on("RETENTION LIST", List.of()).on("RETENTION CREATE", 1)
+        .on("SNAPSHOT", List.of(NIL, List.of(string(0, "b"), later)), List.of(NIL, List.of()));
+    shard(1, 8_000).clear(cluster);
+    assertEquals(List.of("DEL b"), cluster.heard("DEL"));
   }
 }

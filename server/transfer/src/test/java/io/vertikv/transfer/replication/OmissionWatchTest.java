@@ -37,4 +37,19 @@ class OmissionWatchTest {
     assertEquals("",
         watch(ExtraData.ALL.stream().filter(kind -> !kind.isOptional()).collect(Collectors.toSet())).checkLast());
   }
+
+  @Test
+  void whatWasFoundEarlierIsNamedIfTheLastCheckFails() throws IOException {
+    OmissionWatch watch = watch(Set.of());
+    master.on("", "-NOPERM no");
+    String found = watch.check();
+    master.on("", "+no list");
+    assertEquals(found, watch.checkLast());
+  }
+
+  @Test
+  void acceptingOneKindDoesNotHideThatTheOthersWereNotChecked() throws IOException {
+    master.on("", "+no list").on("INFO", "raft_store:1");
+    assertTrue(watch(Set.of(ExtraData.USERS)).checkLast().contains("could not be checked"));
+  }
 }

@@ -2,10 +2,15 @@ package io.vertikv.transfer.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.rdb.RdbDialect;
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
+import io.vertikv.resp.session.FrontLoop;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -31,5 +36,33 @@ class RdbSaverTest {
         reply.get(10, TimeUnit.SECONDS));
     assertFalse(saver.saves().running());
     assertFalse(saver.saves().lastSucceeded());
+  }
+
+  @Test
+  void aSecondSaveIsRefusedWhileTheFirstRuns() throws Exception {
+    CompletableFuture<List<FrontLoop>> loops = new CompletableFuture<>();
+    RdbSaver saver = new RdbSaver(new ReplicationService.Host(loops::join, folder, 1, Set.of(), null),
+        folder.resolve("dump.rdb").toString());
+    CompletableFuture<RespReply> first = new CompletableFuture<>();
+    saver.save(RdbDialect.AUTO, first::complete);
+
+    assertEquals("ERR Background save already in progress",
+        assertThrows(CommandError.class, () -> saver.save(RdbDialect.AUTO, _ -> {})).text());
+
+    loops.complete(List.of());
+    first.get(10, TimeUnit.SECONDS);
+    assertEquals(1, saver.saves().count());
+  }
+
+  @Test
+  void aFailureOfTheFileSystemIsNamedByItsKind() throws Exception {
+    RdbSaver saver = new RdbSaver(new ReplicationService.Host(List::of, folder, 1, Set.of(), null),
+        folder.resolve("missing/dump.rdb").toString());
+    CompletableFuture<RespReply> reply = new CompletableFuture<>();
+
+    saver.save(RdbDialect.AUTO, reply::complete);
+
+    String said = reply.get(10, TimeUnit.SECONDS).toString();
+    assertTrue(said.contains("was not written: java.nio.file.NoSuchFileException"), said);
   }
 }

@@ -9,6 +9,8 @@ import io.vertikv.resp.replication.ReplicationMarker;
 import io.vertikv.resp.replication.ReplicationMarker.Progress;
 import io.vertikv.transfer.replication.ReplicationOffsets.Position;
 import io.vertikv.transfer.replication.ReplicationOffsets.State;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -73,5 +75,20 @@ class ReplicationOffsetsTest {
       out.pad(gap);
       assertEquals(gap < FeedEncoder.PADDING_BYTES_MIN ? gap + FeedEncoder.PADDING_BYTES_MIN : gap, out.take().length);
     }
+  }
+
+  @Test
+  void aReplicaThatAcknowledgesLateCountsForNoMarkerTooEarly() {
+    Position position = reading();
+    List<ReplicationMarker> markers = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      markers.add(mark());
+      catchUp(position, 2_000 + i);
+    }
+    position.acknowledge(2_098);
+    assertEquals(1, markers.getFirst().acknowledged());
+    assertEquals(0, markers.getLast().acknowledged());
+    position.acknowledge(2_099);
+    for (ReplicationMarker marker : markers) assertEquals(1, marker.acknowledged());
   }
 }
