@@ -59,6 +59,7 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
   private final Mutation mutation;
   private final SimProcess process;
   private final SimFacts facts;
+  private final StandbyNode node;
   private final StandbyWatch watch;
   private final StandbyOrders orders;
   private final JobService jobService;
@@ -70,7 +71,7 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
     this.store = store;
     this.process = process;
     facts = new SimFacts(store, site.name());
-    StandbyNode node = new StandbyNode(store.id(), process.inside(this), () -> loop,
+    node = new StandbyNode(store.id(), process.inside(this), () -> loop,
         Path.of(System.getProperty("java.io.tmpdir")), () -> {
           throw new IOException("no simulated node has TLS");
         }, () -> core.routing().routes().map().count());
@@ -93,6 +94,8 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
   RecordAccess records() { return new RecordAccess(loop.loop(), loop::begin); }
 
   SimStore store() { return store; }
+
+  StandbyNode standbyNode() { return node; }
 
   StandbyStatus status() { return watch.status(); }
 

@@ -10,7 +10,9 @@ import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupHandover;
 import io.vertikv.transfer.backup.BackupManifest;
 import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.SnapshotPoint;
+import io.vertikv.transfer.backup.StorageOutage;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
 import io.vertikv.transfer.copy.CopyState;
@@ -18,8 +20,10 @@ import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.TimelinePosition;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -267,5 +271,97 @@ class RefusedBackupsTest extends SitesFixture {
     });
     assertRefused(TOO_OLD, chain(cluster)::finish);
     assertEquals(2, complete().size());
+  }
+
+  @Test
+  void aSnapshotThatNeverBeginsFailsTheBackupAndLeavesNoLease() throws IOException {
+    for (String error : List.of(NO_PERMISSION, TOO_OLD)) {
+      // A second attempt takes a snapshot without the changes.
+      cluster.refuse("SNAPSHOT (DATABASES|SCAN)", error);
+      assertRefused(error, chain(cluster)::full);
+    }
+    assertEquals(Map.of(), LeaseKeeper.all(link(site)));
+  }
+
+  @Test
+  void noBackupIsWrittenWhileSnapshotsLieBeforeTheLastOne() throws IOException {
+    chain(cluster).full();
+    cluster.on("BEGIN", () -> RespReply.integer(1));
+    InterceptedCluster withTrueClock = new InterceptedCluster(threads, tool.to(site));
+    withTrueClock.on("SNAPSHOT DATABASES", () -> RespReply.EMPTY_ARRAY);
+    assertRefused("timestamps have gone back behind the last backup. Nothing was done",
+        new BackupChain(writer(cluster), storage, new ClusterLink(withTrueClock), Duration.ofDays(1), report)::full);
+    assertEquals(1, BackupSet.allIn(storage).size());
+  }
+
+  @Test
+  void aLeaseThatEndsJustAfterItsChangesWereReadBeginsANewChain() throws IOException {
+    chain(cluster).increment();
+    String lease = BackupSet.lease(complete().getFirst().chain());
+    cluster.once("RETENTION RENEW " + lease, () -> {
+      call(site, "RETENTION DROP " + lease);
+      call(site, "SET k second");
+      return null;
+    });
+    chain(cluster).increment();
+    assertSaid("the cluster has not kept the changes");
+    assertRestores("second");
+  }
+
+  @Test
+  void anArchiveOutlastsAnOutageOfTheStorageInItsFirstRound() throws IOException {
+    BackupStorage late = new BackupStorage() {
+      private boolean hasAnswered;
+
+      @Override
+      public void put(String name, byte[] content) { storage.put(name, content); }
+
+      @Override
+      public byte[] get(String name) throws IOException { return storage.get(name); }
+
+      @Override
+      public NavigableMap<String, Long> list() throws IOException {
+        if (hasAnswered) return storage.list();
+        hasAnswered = true;
+        throw new StorageOutage("no answer", null);
+      }
+
+      @Override
+      public void delete(String name) { storage.delete(name); }
+
+      @Override
+      public void close() {}
+    };
+    BackupChain chain = new BackupChain(writer(cluster), late, link(site), Duration.ofDays(1), report);
+    CopyJob archive = new CopyJob(tool, "archive", () -> chain.archive(Duration.ofSeconds(1)));
+    assertTrue(world.eventually(() -> count("changes ") > 0), this::said);
+    archive.interrupt();
+    archive.join();
+    assertSaid("the archive is behind");
+    assertRestores("first");
+  }
+
+  @Test
+  void aBackupDuringWhichARestoreHasRunEndsAfterThatRestore() throws IOException {
+    cluster.once(SCAN, () -> {
+      CopyState.beginRestore(link(site));
+      for (String line : List.of("FLUSHALL", "SET k restored")) call(site, line);
+      CopyState.endRestore(link(site));
+      return null;
+    });
+    chain(cluster).full();
+    assertRestores("restored");
+  }
+
+  @Test
+  void aBackupBeginsAgainIfACopiedValueStemsFromADatabaseThatWasFlushedMeanwhile() throws IOException {
+    for (int i = 0; i < 10; i++) link(site).call("RPUSH", "large", Collections.nCopies(100, "v".repeat(1_000)));
+    cluster.once(SCAN, () -> {
+      for (String line : List.of("COPY large copy DB 1", "FLUSHDB", "SET k later")) call(site, line);
+      return null;
+    });
+    chain(cluster).full();
+    assertSaid("has taken a large value out of database 0");
+    assertRestores("later");
   }
 }

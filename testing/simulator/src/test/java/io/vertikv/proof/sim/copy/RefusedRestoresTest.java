@@ -8,6 +8,8 @@ import io.vertikv.store.version.Feature;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.HistoryChoice;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.ReplyParts;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -150,5 +152,43 @@ class RefusedRestoresTest extends SitesFixture {
     });
     restore(cluster, true);
     assertEquals("saved", text(target, "GET k"));
+  }
+
+  @Test
+  void aRestoreWithoutATokenNoticesThatAnOperatorHasLetClientsIn() throws IOException {
+    cluster.on("INFO server",
+        () -> RespReply.bulk("vertikv_cluster_version:" + (Feature.LOCAL_RESTORE_TOKENS.since() - 1)));
+    cluster.once("FUNCTION RESTORE", () -> {
+      CopyState.endRestore(new ClusterLink(CopyState.restoring(tool.to(target))));
+      return null;
+    });
+    assertRefused("accept-restore has let clients in while the restore was loading", () -> restore(cluster, false));
+  }
+
+  @Test
+  void anAmpleMaxmemoryIsNoObstacleForAUserWhoMayNotExceedIt() throws IOException {
+    cluster.on("INFO server",
+        () -> RespReply.bulk("vertikv_cluster_version:" + Feature.NEWEST + "\nmaxmemory:1000000"));
+    cluster.refuse("ALLOW-OOM", NO_PERMISSION);
+    restore(cluster, true);
+    assertEquals("saved", text(target, "GET k"));
+  }
+
+  @Test
+  void anUnexpectedErrorAboutTheDisksEndsARestoreBeforeItDeletes() throws IOException {
+    call(target, "SET k own");
+    cluster.refuse("PLACEMENT GET CONFIG", "ERR broken");
+    assertRefused("ERR broken", () -> restore(cluster, true));
+    assertEquals("own", text(target, "GET k"));
+  }
+
+  @Test
+  void aLongOutageIsNotBlamedOnTheFunctions() throws IOException {
+    call(target, "SET k own");
+    AtomicInteger tries = new AtomicInteger();
+    cluster.on("FUNCTION RESTORE",
+        () -> tries.getAndIncrement() == 0 ? null : RespReply.error(ErrorKind.TRY_AGAIN.text("no leader")));
+    assertRefused("no leader", () -> restore(cluster, true));
+    assertEquals("own", text(target, "GET k"));
   }
 }

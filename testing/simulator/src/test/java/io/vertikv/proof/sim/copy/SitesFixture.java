@@ -25,8 +25,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.function.Executable;
 
@@ -52,6 +54,20 @@ abstract class SitesFixture {
   /** Returns a site of one node, once it serves. */
   Site site(String name) {
     return serving(new Site(world, name, true, Set.of()));
+  }
+
+  /** A site with the sessions of its node's standby and of its jobs, until the node restarts. */
+  record InterceptedSite(Site site, InterceptedCluster standby, InterceptedCluster jobs) {}
+
+  InterceptedSite interceptedSite(String name) {
+    List<InterceptedCluster> sessions = new ArrayList<>();
+    world.interpose(own -> {
+      sessions.add(new InterceptedCluster(threads, own));
+      return sessions.getLast();
+    });
+    Site site = site(name);
+    world.interpose(UnaryOperator.identity());
+    return new InterceptedSite(site, sessions.get(0), sessions.get(1));
   }
 
   Site serving(Site site) {
