@@ -1,27 +1,23 @@
 package io.vertikv.proof.copy;
 
 import static io.vertikv.proof.copy.LocalServer.assertHas;
+import static io.vertikv.proof.copy.PlayedMaster.FULL_COPY;
+import static io.vertikv.proof.copy.PlayedMaster.ID;
+import static io.vertikv.proof.copy.PlayedMaster.bulk;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Shape;
-import io.vertikv.redis.type.WriteCommand;
-import io.vertikv.transfer.copy.CopyJob;
+import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
-import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,58 +27,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 @Tag("slow")
 class UnusualReplicationPeersTest {
-  private static final String ID = "a".repeat(40);
-  private static final String EMPTY_FILE = "REDIS0009\u00ff" + "\0".repeat(8);
-  private static final String FULL_COPY = "+FULLRESYNC " + ID + " 0\r\n$" + EMPTY_FILE.length() + "\r\n" + EMPTY_FILE;
-
   @AutoClose
   private final RunningNode running = RunningNode.start(Shape.BARE, Map.of());
   private final LocalServer node = new LocalServer(running);
-
-  /** A Redis with no keys, whose replies the test chooses by the name of the command. */
-  private static final class PlayedMaster implements Closeable {
-    final Map<String, String> replies = new ConcurrentHashMap<>(
-        Map.of("PSYNC", FULL_COPY, "INFO", bulk("master_replid:" + ID)));
-    final BlockingQueue<RespLink> replicas = new LinkedBlockingQueue<>();
-    final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
-
-    PlayedMaster() throws IOException { untilClosed(this::accept); }
-
-    LocalServer address() { return new LocalServer(listener.getLocalPort()); }
-
-    private void accept() throws IOException {
-      while (!listener.isClosed()) {
-        Socket socket = listener.accept();
-        untilClosed(() -> serve(socket));
-      }
-    }
-
-    private void serve(Socket socket) throws IOException {
-      try (RespLink link = new RespLink(socket.getInputStream(), socket.getOutputStream(), socket)) {
-        while (link.in().source().peek() >= 0) {
-          WriteCommand command = new WriteCommand(0, link.in().command());
-          if (command.name().equals("REPLCONF") && command.text(1).equals("ACK")) continue;
-          socket.getOutputStream().write(replies.getOrDefault(command.name(), "+OK\r\n").getBytes(ISO_8859_1));
-          if (command.name().equals("PSYNC")) replicas.add(link);
-        }
-      }
-    }
-
-    private static void untilClosed(CopyJob.Body work) {
-      Thread.ofPlatform().daemon().start(() -> {
-        try {
-          work.run();
-        } catch (IOException _) {
-          // The socket is closed, which the node sees for itself.
-        }
-      });
-    }
-
-    @Override
-    public void close() throws IOException { listener.close(); }
-  }
-
-  private static String bulk(String text) { return "$" + text.length() + "\r\n" + text + "\r\n"; }
 
   private static String readFile(RespLink replica) throws IOException {
     replica.in().skipEmptyLines();
@@ -192,5 +139,110 @@ class UnusualReplicationPeersTest {
       }
       MoveTrial.await(() -> ReplyParts.items(node.call("RETENTION", "LIST")).isEmpty());
     }
+  }
+
+  @Test
+  void aNewOrderGoesOnFromTheCheckpointOnlyWithItsLeaseAndWithoutStaleKeys() throws Exception {
+    try (PlayedMaster one = new PlayedMaster(); PlayedMaster other = new PlayedMaster()) {
+      node.follow(one.address());
+      assertEquals("?", one.offeredIds.take());
+
+      other.replies.putAll(Map.of("COMMAND", "*1\r\n" + bulk("k"), "MULTI", "-LOADING wait\r\n"));
+      node.follow(other.address());
+      assertEquals(ID, other.offeredIds.take());
+
+      other.replicas.take().tell("OTHER.SET", "k", "v");
+      node.awaitInfo("replication", "1 keys wait for a copy");
+      node.follow(one.address());
+      assertEquals("?", one.offeredIds.take());
+
+      node.call("RETENTION", "DROP", LeaseKeeper.FOLLOWING);
+      node.follow(other.address(), "FORCE");
+      assertEquals("?", other.offeredIds.take());
+    }
+  }
+
+  @Test
+  void aConnectionThatBreaksWithinALargeBlockIsFollowedByAFullCopy() throws Exception {
+    try (PlayedMaster master = new PlayedMaster()) {
+      node.follow(master.address());
+      master.offeredIds.clear();
+      try (RespLink stream = master.replicas.take()) {
+        stream.tell("MULTI");
+        for (int i = 0; i < 32; i++) stream.tell("SET", i, new byte[1 << 20]);
+        MoveTrial.await(() -> node.number("EXISTS", 31) == 1);
+      }
+      assertEquals("?", master.offeredIds.take());
+    }
+  }
+
+  @Test
+  void aMasterWhoseStreamComesFromThisNodeIsGivenUpUntilTheOrderIsRepeated() throws Exception {
+    node.call("SET", "k", "v");
+    String ownId = node.text("PSYNC", "?", -1).split(" ", -1)[1];
+    try (PlayedMaster master = new PlayedMaster()) {
+      master.replies.put("PSYNC", FULL_COPY.replace(ID, ownId));
+      for (int order = 0; order < 2; order++) {
+        assertEquals("OK", node.text("REPLICAOF", LocalServer.HOST, master.address().port()));
+        node.awaitInfo("replication", "vertikv_master_problem:LOOP");
+      }
+      assertHas(node.refusal("REPLICAOF", "NO", "ONE"), "INCOMPLETE", "LOOP");
+    }
+    assertEquals("v", node.text("GET", "k"));
+  }
+
+  @Test
+  void anOrderIsTakenForAMasterThatIsCopyingButNotForOneThatRefuses() throws IOException {
+    try (PlayedMaster master = new PlayedMaster()) {
+      String admin = LocalServer.HOST + ":" + running.adminPort();
+      master.replies.put("PING", "-NOAUTH first\r\n");
+      assertHas(LocalServer.ctlFollow(admin, master.address().address()), "NOAUTH first");
+      assertHas(node.text("INFO", "replication"), "role:master");
+      master.replies.put("PING", "-" + ErrorKind.INCOMPLETE_COPY.text("a copy") + "\r\n");
+      assertTrue(LocalServer.ctlFollow(admin, master.address().address()).startsWith("0 "));
+      master.replies.remove("PING");
+      node.awaitInfo("replication", "master_link_status:up");
+    }
+  }
+
+  private static String slots(int from, int to, PlayedMaster master) {
+    return "*3\r\n:" + from + "\r\n:" + to + "\r\n*2\r\n" + bulk(LocalServer.HOST) + ":" + master.address().port()
+        + "\r\n";
+  }
+
+  @Test
+  void aClusterIsServedWhenAllItsMastersAreCopiedAndOnlyTheFirstChangesFunctions() throws Exception {
+    try (PlayedMaster first = new PlayedMaster(); PlayedMaster second = new PlayedMaster()) {
+      for (PlayedMaster master : List.of(first, second))
+        master.replies.put("CLUSTER", "*2\r\n" + slots(0, 99, first) + slots(100, 16_383, second));
+      second.replies.put("PING", "-ERR not yet\r\n");
+      String admin = LocalServer.HOST + ":" + running.adminPort();
+      LocalServer.ctlFollow(admin, "--cluster", first.address().address());
+      first.replicas.take().tell("FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('f', function() end)");
+      MoveTrial.await(() -> LocalServer.ctlFollow(admin).contains("connected"));
+      assertHas(node.refusal("GET", "k"), "LOADING");
+
+      second.replies.remove("PING");
+      RespLink stream = second.replicas.take();
+      node.awaitInfo("persistence", "\nloading:0");
+      MoveTrial.await(() -> !ReplyParts.items(node.call("FUNCTION", "LIST")).isEmpty());
+      stream.tell("FUNCTION", "FLUSH");
+      stream.tell("SET", "k", "v");
+      MoveTrial.await(() -> node.number("EXISTS", "k") == 1);
+      assertEquals(1, ReplyParts.items(node.call("FUNCTION", "LIST")).size());
+    }
+  }
+
+  @Test
+  void aReplicaWithoutAPortIsWaitedForOnceItHasAcknowledged() throws IOException {
+    String[] start;
+    try (RespLink replica = node.open()) {
+      start = ReplyParts.text(replica.call("PSYNC", "?", -1)).split(" ", -1);
+      readFile(replica);
+      replica.tell("REPLCONF", "ACK", start[2]);
+      node.awaitInfo("replication", "offset=" + start[2]);
+    }
+    node.awaitInfo("replication", "connected_slaves:0");
+    assertEquals("CONTINUE " + start[1], node.text("PSYNC", start[1], Long.parseLong(start[2]) + 1));
   }
 }
