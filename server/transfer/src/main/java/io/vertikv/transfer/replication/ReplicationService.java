@@ -313,10 +313,17 @@ public final class ReplicationService implements RedisReplication {
       }
       String missing = following.finish();
       following = null;
-      if (force || missing.isEmpty()) node.fullSync().clear();
+      if (missing.isEmpty() || force && !hasOtherFollower()) node.fullSync().clear();
       LOG.info("following has stopped{}", missing.isEmpty() ? "" : ", but " + missing);
       return FollowGuard.outcome(missing);
     }, done);
+  }
+
+  /** After this node has stopped: true if another node has begun to follow since its order, and may be in a full copy. */
+  private boolean hasOtherFollower() throws IOException {
+    try (ClusterLink cluster = new ClusterLink(node.cluster())) {
+      return FollowRecord.read(cluster).phase() == FollowRecord.Phase.FOLLOWING;
+    }
   }
 
   /** Runs blocking work after the earlier orders. @param done hears its reply or its failure, on any thread */

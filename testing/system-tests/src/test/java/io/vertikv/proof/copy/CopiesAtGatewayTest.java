@@ -1,11 +1,13 @@
 package io.vertikv.proof.copy;
 
+import static io.vertikv.proof.copy.LocalServer.assertHas;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.ChaosPorts;
 import io.vertikv.proof.run.Shape;
+import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.ReplyParts;
@@ -55,6 +57,23 @@ class CopiesAtGatewayTest {
       assertEquals("saved", ReplyParts.text(link.call("GET", "k")));
       assertEquals(0, report.losses());
       assertFalse(jobs.status().containsKey("folder"));
+    }
+  }
+
+  @Test
+  void forceAtANodeThatHasReachedNoMasterDoesNotEndTheFullCopyOfAnother() throws IOException {
+    try (PlayedMaster refusing = new PlayedMaster(); PlayedMaster slow = new PlayedMaster()) {
+      refusing.replies.put("PSYNC", "-NOMASTERLINK wait\r\n");
+      slow.replies.put("PSYNC", PlayedMaster.FULL_COPY.substring(0, PlayedMaster.FULL_COPY.length() - 9));
+      gateway.call("REPLICAOF", LocalServer.HOST, refusing.address().port());
+      store.call("REPLICAOF", LocalServer.HOST, slow.address().port());
+      store.awaitInfo("persistence", "\nloading:1");
+
+      assertHas(gateway.refusal("REPLICAOF", "NO", "ONE", "FORCE"), "nothing was copied");
+
+      assertHas(store.refusal("GET", "k"), "LOADING");
+      assertHas(store.refusal("REPLICAOF", "NO", "ONE", "FORCE"), "is incomplete");
+      assertEquals(RespReply.NIL, store.call("GET", "k"));
     }
   }
 }
