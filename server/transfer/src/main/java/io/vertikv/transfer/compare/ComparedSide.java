@@ -108,12 +108,10 @@ final class ComparedSide implements Closeable {
   }
 
   private ClusterLink master(RedisServer master) throws IOException {
-    if (!masters.containsKey(master)) {
-      // A server that is down from the start fails at once; later, the link retries.
-      master.open().close();
-      // Reading every key must not change which ones a Redis evicts. A server that refuses this is read all the same.
-      masters.put(master, new ClusterLink(master.beginningWith(_ -> false, "CLIENT", "NO-TOUCH", "ON")));
-    }
+    // A server that is down from the start fails at once; later, the link retries.
+    master.open().close();
+    // Reading every key must not change which ones a Redis evicts. A server that refuses this is read all the same.
+    masters.put(master, new ClusterLink(master.beginningWith(_ -> false, "CLIENT", "NO-TOUCH", "ON")));
     return masters.get(master);
   }
 
