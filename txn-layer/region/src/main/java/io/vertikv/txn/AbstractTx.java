@@ -1,6 +1,7 @@
 package io.vertikv.txn;
 
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,13 @@ public abstract class AbstractTx implements Tx, Execution, RegionAccess {
   public void resetCounter(int counter) {
     long value = counter(counter);
     if (value != 0) count(counter, -value);
+  }
+
+  /** The part of the range that lies here. One without an end must not be logged, because no replica could apply it. */
+  protected final KeyRange deletablePart(KeyRange wanted) {
+    KeyRange here = range().intersect(wanted);
+    if (here.unbounded()) throw new IllegalArgumentException("a deleted range needs an end key: " + here);
+    return here;
   }
 
   /** Only a transaction on a snapshot can tell. */

@@ -23,6 +23,8 @@ public interface RegionAccess {
   /**
    * Deletes the data of a range in constant time; records of transactions stay. Only in an exclusive operation, or at the end of a
    * transaction that has closed the region.
+   *
+   * @throws IllegalArgumentException if neither this range nor the region has an end key
    */
   void deleteRange(KeyRange range);
 

@@ -421,7 +421,7 @@ class RegionExecutorTest {
         tx.put(bytes("k5"), bytes("early"));
         StringBuilder seen = new StringBuilder();
         int before = tx.execution().savepoint();
-        tx.region().deleteRange(KeyRange.ALL);
+        tx.region().deleteRange(KeyRange.prefix(bytes("k")));
         seen.append(all(tx, Direction.FORWARD)).append('|');
         tx.execution().rollbackTo(before);
         tx.region().deleteRange(middle);

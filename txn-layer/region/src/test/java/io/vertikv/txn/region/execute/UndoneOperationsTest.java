@@ -46,6 +46,7 @@ class UndoneOperationsTest {
       5_000_000_000L, 0, 1 << 10);
   private static final RetentionLeases LEASES = RetentionLeases.NONE
       .with(new RetentionLease(Bytes.utf8("reader"), Set.of(RetentionLease.Kind.CHANGES), 0, 0, Long.MAX_VALUE));
+  private static final KeyRange LETTERS = new KeyRange(bytes("a"), bytes("z"));
 
   private TestReplicas replicas;
   private TestReplica leader;
@@ -100,7 +101,7 @@ class UndoneOperationsTest {
         LeaderDuties.of(tx).retain(LEASES);
         LeaderDuties.of(tx).sealLeases();
       }
-      tx.region().deleteRange(KeyRange.ALL);
+      tx.region().deleteRange(LETTERS);
       throw new IllegalStateException("expected by this test");
     })));
     assertOnlyTheOtherWritesRemain();
@@ -112,7 +113,7 @@ class UndoneOperationsTest {
       "EXCLUSIVE, 200, 400, true"})
   void writesThatExceedAnEntryAreRefused(Mode mode, int rows, int valueBytes, boolean deletesAll) {
     RegionFailure failure = failureBetweenTwoWrites(operation(mode, tx -> {
-      if (deletesAll) tx.region().deleteRange(KeyRange.ALL);
+      if (deletesAll) tx.region().deleteRange(LETTERS);
       for (int i = 0; i < rows; i++) tx.put(bytes("k" + i), new byte[valueBytes]);
     }));
     RegionFailure.TooLarge tooLarge = assertInstanceOf(RegionFailure.TooLarge.class, failure);
@@ -138,5 +139,15 @@ class UndoneOperationsTest {
     TestOperation read = get("a");
     leader.run(read);
     assertEquals("1", read.result);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"WRITE", "EXCLUSIVE"})
+  void aRangeWithoutAnEndIsRefusedBeforeItIsLogged(Mode mode) {
+    assertInstanceOf(RegionFailure.Defect.class, failureBetweenTwoWrites(operation(mode, tx -> {
+      tx.put(bytes("A"), bytes("undone"));
+      tx.region().deleteRange(new KeyRange(bytes("a"), new byte[0]));
+    })));
+    assertOnlyTheOtherWritesRemain();
   }
 }

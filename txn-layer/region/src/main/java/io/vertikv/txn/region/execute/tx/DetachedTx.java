@@ -1,5 +1,8 @@
 package io.vertikv.txn.region.execute.tx;
 
+import static io.vertikv.txn.region.TestOperation.get;
+import static io.vertikv.txn.region.TestOperation.put;
+
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -12,6 +15,7 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
+import io.vertikv.txn.BufferedTx.Reminder;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
@@ -345,7 +349,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   @Override
   public void deleteRange(KeyRange wanted) {
-    KeyRange range = range().intersect(wanted);
+    KeyRange range = deletablePart(wanted);
     if (range.isEmpty()) return;
     List<OverlayCursor.Entry> kept = new ArrayList<>();
     try (Cursor ended = due(State.COMMITTED.dueMillis(), new byte[0], State.ROLLED_BACK.dueMillis())) {

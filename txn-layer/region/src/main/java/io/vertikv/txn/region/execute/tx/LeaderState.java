@@ -140,8 +140,8 @@ public final class LeaderState {
     return DueCursor.of(bounds.region(), engine, fromMillis, fromKey, untilMillis, ReadTier.MEMORY);
   }
 
-  void deleteRange(KeyRange range) {
-    KeyRange here = bounds.range().intersect(range);
+  /** @param here lies within the region */
+  void deleteRange(KeyRange here) {
     Map<byte[], byte[]> kept = new TreeMap<>(Arrays::compareUnsigned);
     for (KeyState record : unappliedEnded)
       if (here.contains(record.key)) kept.put(record.key, rows.get(record.key, false));

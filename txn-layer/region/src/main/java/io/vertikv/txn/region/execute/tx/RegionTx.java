@@ -279,7 +279,7 @@ public final class RegionTx extends AbstractTx {
   public long counter(int counter) { return state.counter(counter); }
 
   @Override
-  public void deleteRange(KeyRange range) { state.deleteRange(range); }
+  public void deleteRange(KeyRange range) { state.deleteRange(deletablePart(range)); }
 
   @Override
   public SharedSettings settings() { return state.settings(); }
