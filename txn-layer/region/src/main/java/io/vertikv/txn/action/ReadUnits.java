@@ -281,7 +281,7 @@ public final class ReadUnits extends Action {
 
   /** A long key is cut behind the first byte in which it differs from the last row's. In full it could double the outcome. */
   private static byte[] endOfPage(List<Row> rows, byte[] nextKey) {
-    if (rows.isEmpty() || nextKey.length <= WHOLE_END_BYTES_MAX) return nextKey;
+    if (nextKey.length <= WHOLE_END_BYTES_MAX) return nextKey;
     return Arrays.copyOf(nextKey, Arrays.mismatch(rows.getLast().key(), nextKey) + 1);
   }
 
