@@ -50,7 +50,7 @@ final class AfterCommitQueue implements JointRegion.Announcements {
    */
   void gate(Batch gate, RegionOperation operation, List<Runnable> tasks, boolean wrote) {
     Place place = add(operation, tasks, Announcement.lastOf(tasks) != null);
-    if (wrote && !tasks.isEmpty()) batches.gate(gate, new AfterCommitTask(List.of(place::runTasksIfFailed)));
+    if (wrote) batches.gate(gate, new AfterCommitTask(List.of(place::runTasksIfFailed)));
     batches.gate(gate, new Gated(operation, place));
   }
 
