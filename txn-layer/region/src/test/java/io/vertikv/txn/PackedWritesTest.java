@@ -60,4 +60,13 @@ class PackedWritesTest {
     for (int row = ROWS + 1; row < 2 * ROWS; row++) writes.put(bytes(row), bytes(row));
     assertNull(writes.packedWithin(KeyRange.ALL));
   }
+
+  @Test
+  void writesFromBeforeASecondLoadAreKept() {
+    writes.packFromHere();
+    assertEquals(ALL, packedValues());
+    assertArrayEquals(bytes(7), writes.get(bytes(7)));
+    writes.packFromHere();
+    assertEquals(ALL, packedValues());
+  }
 }

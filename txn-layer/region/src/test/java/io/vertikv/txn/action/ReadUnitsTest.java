@@ -1,11 +1,14 @@
 package io.vertikv.txn.action;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.MapTx;
+import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -88,5 +91,16 @@ class ReadUnitsTest {
       page.run(tx);
       assertEquals(rows, page.seen().getFirst().rows().size());
     });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 10, true", "5, 11, false", "6, 10, false", "5, 0, false", "5, -1, false"})
+  void aUnitIsStableOnlyWithAKnownVersionFromBeforeTheMark(long era, long commitTs, boolean stable) {
+    ReadUnits reading = ReadUnits.marked(new TransactionId(1, 2), List.of(ReadUnits.Wanted.first(UNIT)),
+        new Participant.ReadMark(5, 10));
+    reading.readOutcome(new ByteReader(
+        new ByteWriter().u64(era).u8(0).u64(0).u64(0).u8(0).u8(1).u64(commitTs).sized(UNIT).toByteArray()));
+    assertEquals(stable, reading.isStable(reading.seen().getFirst()));
+    assertFalse(reading.isStable(new ReadUnits.Seen(UNIT, null, () -> commitTs, null, KeyRange.ALL)), "an absent unit");
   }
 }

@@ -9,6 +9,7 @@ import io.vertikv.store.bytes.Bytes;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class KnownLeasesTest {
   private static final RetentionLease.Kind CHANGES = RetentionLease.Kind.CHANGES;
@@ -66,5 +67,20 @@ class KnownLeasesTest {
     LeaseRecord record = LeaseRecord.adopting(OWN, 1);
     for (long command = 1; command <= 70; command++) record = record.dropped(FEED.name(), command, command);
     assertEquals(LongStream.rangeClosed(7, 70).boxed().toList(), record.lastCommands());
+  }
+
+  @Test
+  @Timeout(60)
+  void aNoticeThatWasOvertakenByANewerOneIsIgnored() throws InterruptedException {
+    KnownLeases racing = new KnownLeases();
+    LeaseNotice newer = new LeaseNotice(9, 1 << RetentionLease.Kind.CHANGES.ordinal());
+    Thread late = new Thread(() -> racing.hear(new LeaseNotice(8, 1 << RetentionLease.Kind.EXPIRED.ordinal())));
+    synchronized (racing) {
+      late.start();
+      while (late.getState() != Thread.State.BLOCKED) Thread.onSpinWait();
+      racing.hear(newer);
+    }
+    late.join();
+    assertEquals(newer, racing.view().notice());
   }
 }

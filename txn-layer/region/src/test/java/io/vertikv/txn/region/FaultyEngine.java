@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /** A view of an engine with files that a test declares, and with calls that a test makes fail. */
 public final class FaultyEngine implements Engine {
@@ -36,6 +37,10 @@ public final class FaultyEngine implements Engine {
   public final List<String> verified = new ArrayList<>();
   /** True: no table can be discarded, as while a snapshot is open. */
   public boolean isInUse;
+  /** The estimated bytes of a range. */
+  public ToLongFunction<KeyRange> estimates = _ -> 0;
+  /** Stands for another thread that writes meanwhile. */
+  public Runnable beforeCursor = () -> {};
   private final List<EngineTable> tables = new ArrayList<>();
   private final List<EngineTable> blobFiles = new ArrayList<>();
   private final Engine whole;
@@ -62,6 +67,7 @@ public final class FaultyEngine implements Engine {
   @Override
   public EngineCursor cursor(Family family, KeyRange range, ReadTier tier) {
     enter(Call.CURSOR);
+    beforeCursor.run();
     return whole.cursor(family, range, tier);
   }
 
@@ -118,4 +124,7 @@ public final class FaultyEngine implements Engine {
 
   @Override
   public void close() { whole.close(); }
+
+  @Override
+  public long approximateBytes(Family family, KeyRange range) { return estimates.applyAsLong(range); }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.region.role.ReadHints;
 import java.lang.reflect.Method;
@@ -83,5 +84,15 @@ class ForwardingOperationTest {
     assertSame(ReadHints.NONE, outer.hints());
     assertSame(RequestContext.NONE, outer.context());
     assertThrows(IllegalStateException.class, outer::codec);
+  }
+
+  private static final class WithOwnHints extends ForwardingOperation implements ReadHints {
+    WithOwnHints(RegionOperation operation) { super(operation); }
+  }
+
+  @Test
+  void aWrapperWithHintsReplacesThoseOfItsOperation() {
+    RegionOperation middle = new WithOwnHints(new WithAllRoles(OperationTrait.OF_CLIENT));
+    assertSame(middle, wrapped(middle).hints());
   }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.txn.region;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -16,6 +17,8 @@ import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.region.apply.HistoryHolds;
 import io.vertikv.txn.region.apply.LoadedRegion;
 import io.vertikv.txn.region.apply.RegionApplier;
+import io.vertikv.txn.region.apply.WrittenVersions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -78,5 +81,15 @@ class RegionLogEntryTest {
 
   private static LogEntry command(byte[] bytes) {
     return new LogEntry(1, 1, EntryKind.COMMAND, new EntryBytes(Bytes.of(bytes)));
+  }
+
+  @Test
+  void aCacheLearnsNoRowFromAnEntryWhoseEffectsItCannotTell() {
+    for (int code : List.of(RegionLogEntry.JOINT_PART_IN_DOUBT, RegionLogEntry.TABLE, RegionLogEntry.COPYING_WRITE,
+        RegionLogEntry.SPLIT, RegionLogEntry.COUNTED_DIVISION, RegionLogEntry.TAKE_OVER, 200)) {
+      List<byte[]> written = new ArrayList<>();
+      assertFalse(WrittenVersions.read(command(new byte[]{(byte) code}), (key, _) -> written.add(key)), "code " + code);
+      assertEquals(List.of(), written);
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.txn.split;
 
+import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,7 @@ import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
+import io.vertikv.txn.region.SingleKeys;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -151,5 +153,21 @@ class CutSearchTest {
   @Test
   void aNameIsPrintedWithoutQuotesOrControlCharactersInside() {
     assertEquals("\"a\\x22\\x5c\\x7f\\x0a\\x80\"", KeyUnits.printable(new byte[]{'a', '"', '\\', 0x7F, '\n', -128}));
+  }
+
+  @Test
+  void placesThatAreAllBordersAreThinnedEvenly() {
+    int units = 3 * CutSearch.PLACES_MAX;
+    for (int unit = 0; unit < units; unit++) put(unit << Byte.SIZE, 1, 10);
+    assertEquals(units / 2.0, unit(find(CutSearch.Weight.UNITS, 2).getFirst()) >> Byte.SIZE, 10.0);
+  }
+
+  @Test
+  void aFewPlacesAreKeptHoweverLongTheirKeysAre() {
+    EngineBatch batch = new EngineBatch();
+    for (String letter : List.of("a", "b", "c", "d"))
+      batch.put(Family.WRITE, bytes(letter.repeat(3 << 20)), new byte[1]);
+    engine.write(batch);
+    assertEquals(3, CutSearch.find(engine, KeyRange.ALL, new SingleKeys(), CutSearch.Weight.UNITS, 4).size());
   }
 }

@@ -169,4 +169,20 @@ class CounterDivisionTest {
     assertNotNull(division.failure());
     assertFalse(division.follows(bytes("h")));
   }
+
+  @Test
+  void aDivisionThatHasFailedCountsNoRow() {
+    store(Stream.of("h", "i"));
+    engine.write(new EngineBatch().put(Family.TTL, RegionKeys.reminder(new byte[0], 5_000, bytes("i")), new byte[0]));
+    division.fail("the term has ended");
+    division.countSnapshot(engine);
+    assertEquals(0, rowsSeen);
+  }
+
+  @Test
+  void theNotesAreBoundedWhileTheEngineIsStuck() {
+    for (long index = 1; index <= 100_000 && division.follows(bytes("h")); index++)
+      division.replaced(index, bytes("h"), null, new byte[1]);
+    assertEquals("the engine is too far behind the writes", division.failure());
+  }
 }

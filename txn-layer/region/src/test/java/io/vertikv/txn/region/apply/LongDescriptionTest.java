@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.placement.time.Timestamps;
 import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.raft.log.EntryKind;
@@ -22,6 +23,8 @@ import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.PackedRows;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.change.ChangeLog;
 import io.vertikv.txn.lease.RetentionLease;
@@ -169,5 +172,86 @@ class LongDescriptionTest {
     long floor = applier.changesFloor();
     assertThrows(EngineFailure.class, () -> apply(entry));
     assertEquals(floor, applier.changesFloor());
+  }
+
+  /** Fills a gap with one row. */
+  private static LogEntry table() { return table(new Batch(2)); }
+
+  private static LogEntry table(Batch rows) {
+    rows.commitTs = Timestamps.of(rows.sequence, 0);
+    byte[] key = rows.sequence == 1 ? OLD_ROW : NEW_ROW;
+    rows.bulk = Batch.Bulk.filling(new PackedRows().add(List.of(new OverlayCursor.Entry(key, new byte[1]))));
+    ByteWriter out = new ByteWriter();
+    RegionWrite.encode(rows, 1, rows.sequence, KeptHistory.NOTHING, out);
+    return new LogEntry(rows.sequence, 1, EntryKind.COMMAND, new EntryBytes(out.toBytes()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 20})
+  void aTableWithNoChangesOrWithVeryManyIsAppliedWithThem(int records) {
+    open(emitting(records));
+    apply(entry(1, OLD_ROW, new byte[1]));
+    Postponement postponement = apply(table());
+    assertEquals(records > 0, postponement != null);
+    if (postponement != null) {
+      postponement.preparation().run(() -> false);
+      assertNull(apply(table()));
+    }
+    assertNotNull(engine.get(Family.WRITE, NEW_ROW, ReadTier.DISK));
+    assertEquals(records, loggedRecords());
+  }
+
+  @Test
+  void aTableWhoseDescriptionSwallowsTheEndOfItsBudgetIsPostponedToo() {
+    open((write, records) -> {
+      try {
+        emitting(20).describe(write, records);
+      } catch (RuntimeException _) {
+        // A format may catch what it takes for an unreadable row.
+        steps++;
+      }
+    });
+    apply(entry(1, OLD_ROW, new byte[1]));
+    apply(table()).preparation().run(() -> false);
+    assertNull(apply(table()));
+    assertEquals(1, steps);
+    assertEquals(20, loggedRecords());
+  }
+
+  @Test
+  void aDefectEndsTheChangesAlsoOfALeaseThatIsOnlyAnnounced() {
+    HistoryHolds holds = new HistoryHolds(0);
+    holds.leases().hear(new LeaseNotice(1, 1 << RetentionLease.Kind.CHANGES.ordinal()));
+    applier = new RegionApplier(2, engine, LoadedRegion.read(engine, TestReplicas.whole(2), RequestLimits.DEFAULT),
+        RegionConfig.defaults(), holds, (_, _) -> {
+          throw new IllegalStateException("expected by this test");
+        });
+    apply(entry(1, OLD_ROW, new byte[1]), entry);
+    assertEquals(Timestamps.of(2, 0), applier.changesFloor());
+  }
+
+  @Test
+  void aTableBesideEarlierSettingsIsDescribedAtBothTimestamps() {
+    open(emitting(1));
+    apply(entry(1, OLD_ROW, new byte[1]));
+    Batch rows = new Batch(2);
+    rows.settings = SharedSettings.NONE;
+    rows.settledAsOf = Timestamps.of(1, 1);
+    assertNull(apply(table(rows)));
+    assertEquals(2, loggedRecords());
+  }
+
+  @Test
+  void aDefectLeavesTheLeasesThatKeepNoChanges() {
+    open((_, _) -> {
+      throw new IllegalStateException("expected by this test");
+    });
+    Batch rows = new Batch(1);
+    rows.leases = RetentionLeases.NONE;
+    for (RetentionLease.Kind kind : List.of(RetentionLease.Kind.CHANGES, RetentionLease.Kind.SNAPSHOT))
+      rows.leases = rows.leases.with(new RetentionLease(Bytes.utf8(kind.name()), Set.of(kind), 0, 0, Long.MAX_VALUE));
+    apply(table(rows), table());
+    assertEquals(Timestamps.of(2, 0), applier.changesFloor());
+    assertEquals(Timestamps.of(1, 0), AppliedState.read(engine, 2, ReadTier.DISK).historyFloor);
   }
 }

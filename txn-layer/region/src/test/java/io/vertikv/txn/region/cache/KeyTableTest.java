@@ -1,12 +1,17 @@
 package io.vertikv.txn.region.cache;
 
 import static io.vertikv.txn.region.TestOperation.bytes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.txn.mvcc.Versioned;
+import io.vertikv.txn.region.batch.Batch;
 import io.vertikv.txn.region.batch.KeyState;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -76,5 +81,30 @@ class KeyTableTest {
     rows.forEach(objects::add);
     for (KeyState row : rows) assertSame(row, objects.find(row.key, 7));
     assertNull(objects.find(new byte[]{3}, 7));
+  }
+
+  @Test
+  void aLookAheadFindsTheValueOfAHotRow() {
+    assertArrayEquals(bytes("old"), table.shortValue(bytes("header")));
+  }
+
+  @Test
+  void aValueStaysWhileItIsUsedReadOrNotInTheEngine() {
+    assertFalse(header.hasEvictableValue());
+    header.used = false;
+    assertTrue(header.hasEvictableValue());
+    header.beingRead = true;
+    assertFalse(header.hasEvictableValue());
+    header.beingRead = false;
+    header.batch = new Batch(1);
+    assertFalse(header.hasEvictableValue());
+  }
+
+  @Test
+  void slotsWhoseHashesShareALongPrefixAreAllKept() {
+    RowSlots slots = new RowSlots();
+    int count = 25_000;
+    for (int hash = 0; hash < count; hash++) slots.add(hash, 1);
+    assertEquals(count, Arrays.stream(slots.of(0)).filter(slot -> slot != 0).count());
   }
 }

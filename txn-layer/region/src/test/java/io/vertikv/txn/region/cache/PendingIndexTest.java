@@ -189,4 +189,27 @@ class PendingIndexTest {
     index.applied(false);
     return state;
   }
+
+  @Test
+  void aReleasedBatchThatTheEngineHasIsNotReadAgain() {
+    Batch batch = proposed(1, (byte) 1, (byte) 2);
+    batch.committed = true;
+    index.releaseCommitted(_ -> {});
+    batch.applied = true;
+    batch.releaseRows();
+    assertEquals(List.of(), index.in(KeyRange.ALL));
+  }
+
+  @Test
+  void aBatchThatIsAppliedOrDeletesARangeIsNotReleased() {
+    List<Batch> released = new ArrayList<>();
+    Batch batch = proposed(1, (byte) 1, (byte) 2);
+    batch.committed = true;
+    batch.deletedRanges.add(KeyRange.prefix(new byte[]{9}));
+    index.releaseCommitted(released::add);
+    batch.deletedRanges.clear();
+    batch.applied = true;
+    index.releaseCommitted(released::add);
+    assertEquals(List.of(), released);
+  }
 }

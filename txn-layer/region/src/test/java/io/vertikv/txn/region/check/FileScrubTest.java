@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -182,5 +183,16 @@ class FileScrubTest {
     assertEquals(1, quarantined.size());
     assertEquals(Optional.empty(), scrub.fault());
     assertEquals(offset == 8 ? 3 * ROWS / 2 : 2, reads.rows);
+  }
+
+  @Test
+  void aFileThatIsNewerThanThePassWaitsForTheNextOneAlsoAfterARestart() {
+    for (int i = 0; i < 6; i++) write(i);
+    while (reads.files.size() < 2) pass(HOUR / 4);
+    assertTrue(reads.files.size() < 12);
+    write(6);
+    restart();
+    pass(DAY);
+    assertEquals(12, Set.copyOf(reads.files).size());
   }
 }

@@ -3,10 +3,13 @@ package io.vertikv.txn.region.check;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.raft.membership.PeerChange;
+import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
@@ -17,6 +20,8 @@ import io.vertikv.store.health.StoreConditions;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.Transport.ReplyTarget;
+import io.vertikv.store.rpc.Transport.RequestFailure;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
@@ -371,5 +376,52 @@ class WrittenKeysCheckTest {
         List.of(new SplitChild(10, bytes("m"), Map.of(1L, 11L, 2L, 12L, 3L, 13L))), new SplitOutcome());
     replicas.loop.until(() -> !results.isEmpty());
     assertTrue(results.getFirst().detail().startsWith("a second check did not confirm"), results.toString());
+  }
+
+  @Test
+  void aFaultThatTheSecondRoundDoesNotFindIsNotReported() throws IOException {
+    start(3);
+    change(follower(), 1);
+    List<CheckResult> results = new ArrayList<>();
+    atLeader().check(TestReplicas.REGION, results::add);
+    replicas.loop.until(() -> atLeader().suspicions() == 1);
+    for (TestReplica each : replicas.all()) change(each, 1);
+    replicas.loop.until(() -> !results.isEmpty());
+    assertEquals(CheckResult.Outcome.NOT_CHECKED, results.getFirst().outcome());
+    assertFalse(reportsFault(leader));
+  }
+
+  @Test
+  void aFollowerChecksNothing() throws IOException {
+    start(1);
+    leader = follower();
+    assertEquals(CheckResult.notChecked("its leader, range or members are changing"), checkAtLeader());
+  }
+
+  @Test
+  void theReportCountsTheRegionsThatDiffer() throws IOException {
+    start(3);
+    long child = 10;
+    leader.region.reconfiguration().split(leader.region.region().epoch(),
+        List.of(new SplitChild(child, key(1), Map.of(1L, 11L, 2L, 12L, 3L, 13L))), new SplitOutcome());
+    replicas.loop.until(() -> replicas.serving(child) != null);
+    replicas.loop.elapse(100);
+    change(follower(), 0);
+    change(follower(), 2);
+    atLeader().check(child, _ -> {});
+    assertEquals(CheckResult.Outcome.FAULTY, checkAtLeader().outcome());
+    String report = conditions.get((int) leader.store - 1).present().toString();
+    assertTrue(report.contains("in region 2 (one of 2)"), report);
+  }
+
+  @Test
+  void aRegionWithTwoPeersOnOneStoreIsNotChecked() throws IOException {
+    start(1);
+    assertInstanceOf(ProposeOutcome.Proposed.class,
+        leader.group.proposeMembership(List.of(new PeerChange.AddLearner(4)),
+            leader.group.addresses().with(4, follower().store)));
+    leader.group.pump();
+    replicas.loop.elapse(100);
+    assertEquals(CheckResult.notChecked("its leader, range or members are changing"), checkAtLeader());
   }
 }

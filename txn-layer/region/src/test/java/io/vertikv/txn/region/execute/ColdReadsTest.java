@@ -185,4 +185,16 @@ class ColdReadsTest implements EngineReader {
     finish();
     assertFalse(reader.isCrowded());
   }
+
+  @Test
+  void aClosedPoolReadsNothingAndStartsNoThread() {
+    ask(IntStream.of(0));
+    loop.turn();
+    pool.close();
+    runStarted();
+    ask(IntStream.of(1));
+    loop.turn();
+    assertEquals(0, started.size());
+    assertEquals(0, pool.readings().reads());
+  }
 }

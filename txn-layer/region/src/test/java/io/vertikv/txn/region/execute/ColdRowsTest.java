@@ -1,6 +1,8 @@
 package io.vertikv.txn.region.execute;
 
 import static io.vertikv.txn.region.TestOperation.bytes;
+import static io.vertikv.txn.region.TestOperation.get;
+import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
@@ -8,6 +10,7 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.txn.mvcc.CommitRecord;
+import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
@@ -15,6 +18,7 @@ import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -75,5 +79,47 @@ class ColdRowsTest {
     leader.run(read);
     assertEquals(12, read.result);
     assertEquals(2, read.runs);
+  }
+
+  @Test
+  void aLoadOfAnEarlierTermDoesNotReplaceARowThatWasWrittenMeanwhile() {
+    store(bytes("k"), 5);
+    List<Runnable> jobs = new ArrayList<>();
+    leader.holdWorkers(jobs);
+    TestOperation read = get("k");
+    leader.submit(read);
+    replicas.loop.until(() -> !jobs.isEmpty());
+    leader.releaseWorkers();
+    leader.run(put("k", "new"));
+    leader.group.resign();
+    leader.group.pump();
+    replicas.loop.until(read::isDone);
+    jobs.forEach(Runnable::run);
+    TestOperation later = get("k");
+    replicas.leader().run(later);
+    assertEquals("new", later.result);
+  }
+
+  @Test
+  void aCrowdedPoolReadsNothingAheadForAPipeline() {
+    List<Runnable> jobs = new ArrayList<>();
+    leader.holdWorkers(jobs);
+    for (String start : List.of("a", "b")) {
+      leader.submit(
+          sumOfLengths(IntStream.range(0, ColdReads.WAITING_KEYS_MAX / 2).mapToObj(i -> bytes(start + i)).toList()));
+      replicas.loop.elapse(1);
+    }
+    Lane lane = new Lane();
+    List<String> asked = new ArrayList<>();
+    leader.submit(new TestOperation(Mode.READ, lane, tx -> tx.get(bytes("first"))),
+        new TestOperation(Mode.READ, lane, tx -> tx.get(bytes("second"))) {
+          @Override
+          public void keys(Consumer<byte[]> each) {
+            asked.add("second");
+            each.accept(bytes("second"));
+          }
+        });
+    replicas.loop.elapse(1);
+    assertEquals(List.of(), asked);
   }
 }

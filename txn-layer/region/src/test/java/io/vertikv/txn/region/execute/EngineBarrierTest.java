@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -149,5 +150,24 @@ class EngineBarrierTest {
     replicas.loop.elapse(10_000);
     assertTrue(leader.serves());
     assertFalse(leader.region.runner().isSettledUnderLease());
+  }
+
+  @Test
+  void theEndOfATermEndsTheWaitForItsPreparedTransactions() {
+    prepare();
+    BooleanSupplier haveEnded = leader.region.runner().preparedHaveEnded();
+    assertFalse(haveEnded.getAsBoolean());
+    leader.group.resign();
+    leader.group.pump();
+    replicas.loop.until(() -> !leader.serves());
+    assertTrue(haveEnded.getAsBoolean());
+  }
+
+  @Test
+  void aTransactionThatIsReleasedIsNotWaitedFor() {
+    prepare();
+    EngineBarrier barrier = newBarrier();
+    participate(Participant::release);
+    assertEquals(EngineBarrier.State.PASSED, barrier.advance());
   }
 }

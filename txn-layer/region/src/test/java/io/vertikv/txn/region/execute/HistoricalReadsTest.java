@@ -9,8 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
@@ -28,6 +31,7 @@ import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.mvcc.CommitRecord;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.SplitOutcome;
@@ -356,5 +360,29 @@ class HistoricalReadsTest {
     jobs.forEach(Runnable::run);
     replicas.loop.until(done::get);
     assertTrue(leader.region.applied().garbage().forgotten() > afterSplit);
+  }
+
+  @Test
+  void aScanForGarbageReadsNothingOfASuspendedReplica() {
+    List<Runnable> jobs = new ArrayList<>();
+    leader.holdWorkers(jobs);
+    long before = leader.region.applied().garbage().forgotten();
+    leader.region.suspend(() -> {});
+    AtomicBoolean done = new AtomicBoolean();
+    leader.region.applied().scanForGarbage(() -> done.set(true));
+    assertTrue(done.get());
+    assertEquals(List.of(), jobs);
+    assertTrue(leader.region.applied().garbage().forgotten() > before, "another scan is due");
+  }
+
+  @Test
+  void aRegionIsNotQuietForAUnitWithoutAVersion() {
+    ByteWriter record = new ByteWriter();
+    CommitRecord.head(0, record);
+    leader.engine.write(new EngineBatch().put(Family.WRITE, bytes("a"), record.raw(bytes("old")).toByteArray()));
+    replicas.loop.elapse(100);
+    ReadUnits reading = run(timed("a"));
+    assertEquals("old", text(reading.seen().getFirst().value()));
+    assertFalse(reading.wasQuietSince(0));
   }
 }

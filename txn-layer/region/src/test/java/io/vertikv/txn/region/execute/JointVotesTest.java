@@ -155,4 +155,15 @@ class JointVotesTest {
     replicas.loop.elapse(10);
     assertEquals(List.of(), closed);
   }
+
+  @Test
+  void aPartThatIsNotInTheLogYetIsNotTakenForLogged() {
+    Part part = new Part();
+    long commitIndex = leader.group.commitIndex();
+    TestOperation writes = new TestOperation(Mode.WRITE, null,
+        _ -> leader.region.runner().jointParts().committedUpTo(commitIndex));
+    leader.region.propose(writes, vote(), part);
+    assertEquals(commitIndex, writes.result);
+    assertFalse(part.isLogged);
+  }
 }

@@ -2,12 +2,14 @@ package io.vertikv.txn.region.execute;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.Origin;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RequestContext;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
@@ -260,5 +262,36 @@ class RoundsTest {
     }
     replicas.loop.until(() -> writes.stream().allMatch(write -> write.done));
     assertEquals(RoundOrder.CLIENTS_MIN + 1, leader.group.commitIndex() - before);
+  }
+
+  private RoundOrder.Gathering afterACrowdOf(int writes) { return order.settled(order.proposed(0, writes, 0xFF)); }
+
+  @Test
+  void aLoneWriteNeitherEndsAGatheringNorBeginsAnother() {
+    afterRounds(1, 20);
+    RoundOrder.Gathering gathering = afterACrowdOf(CROWD);
+    assertNull(order.settled(order.proposed(0, 1, 1)));
+    assertTrue(order.isCrowded());
+    order.end(gathering);
+    assertFalse(order.isCrowded());
+  }
+
+  @Test
+  void anExpectedBatchTakesThePlaceOfAGathering() {
+    afterRounds(1, 20);
+    order.expectBatch();
+    assertNull(afterACrowdOf(CROWD));
+    assertTrue(order.isCrowded());
+    order.batchSent();
+    assertFalse(order.isCrowded());
+  }
+
+  @Test
+  void nothingIsGatheredForARoundThatIsLargeOrHasItsWritesAlready() {
+    afterRounds(1, 20);
+    assertNull(afterACrowdOf(2 * Rounds.WRITES_ENOUGH));
+    order.addWaiting(10 * CROWD);
+    assertNull(afterACrowdOf(CROWD));
+    assertFalse(order.isCrowded());
   }
 }

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.raft.message.HeartbeatReply;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -22,22 +24,28 @@ import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 import io.vertikv.txn.region.journal.RegionView;
 import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads at a leader whose engine lacks its last writes. */
@@ -141,5 +149,86 @@ class UnappliedWritesTest {
     assertInstanceOf(RegionFailure.NotLeader.class, write.failure);
     leader = replicas.leader();
     assertEquals("stored", read(tx -> text(tx.get(bytes("a")))));
+  }
+
+  private Object write(Function<Tx, Object> body) {
+    TestOperation write = new TestOperation(Mode.WRITE, null, body);
+    leader.run(write);
+    assertNull(write.failure);
+    return write.result;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"hot, true", "other, false", "'', false"})
+  void onlyAnOperationThatHasWrittenAPendingRowAttachesToIt(String written, boolean isAttached) {
+    leader.run(put("hot", "pending"));
+    assertEquals(isAttached, write(tx -> {
+      if (!written.isEmpty()) tx.put(bytes(written), bytes("again"));
+      tx.get(bytes("hot"));
+      tx.execution().attach(bytes("hot"), "derived", 10);
+      return tx.execution().attached(bytes("hot")) != null;
+    }));
+  }
+
+  @Test
+  void nothingIsAttachedToARowAtItsFirstWrite() {
+    assertNull(write(tx -> {
+      tx.put(bytes("a"), bytes("first"));
+      tx.execution().attach(bytes("a"), "derived", 10);
+      return tx.execution().attached(bytes("a"));
+    }));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void leasesAreSealedByAWriteOrByTheClustersRecord(boolean byRecord) {
+    if (byRecord) leader.host.holds().leases().hear(new LeaseNotice(replicas.clock.next(), 1));
+    else write(tx -> LeaderDuties.of(tx).sealLeases());
+    assertEquals(true, read(tx -> LeaderDuties.of(tx).leasesAreSealed()));
+  }
+
+  private void split() {
+    leader.disksPaused = false;
+    SplitOutcome outcome = new SplitOutcome();
+    leader.region.reconfiguration().split(leader.region.region().epoch(),
+        List.of(new SplitChild(10, bytes("m"), Map.of(1L, 11L, 2L, 12L, 3L, 13L))), outcome);
+    replicas.loop.until(() -> outcome.told != null);
+  }
+
+  @Test
+  void aKeyThatHasSplitOffWakesNobodyHere() {
+    split();
+    assertEquals(List.of(true, false),
+        read(tx -> Stream.of("a", "z").map(key -> ((RegionTx) tx).rows().mayExist(bytes(key))).toList()));
+  }
+
+  @Test
+  void aDefectOfAReplicasReadIsReportedAlsoAfterASplit() {
+    TestOperation read = new TestOperation(Mode.READ, null, _ -> {
+      throw new IllegalStateException("expected by this test");
+    }) {
+      @Override
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.MAY_RUN_LONG; }
+    };
+    leader.region.reads().read(read, Freshness.STALE);
+    replicas.loop.until(() -> !leader.scriptJobs.isEmpty());
+    split();
+    leader.scriptJobs.forEach(Runnable::run);
+    replicas.loop.until(read::isDone);
+    assertInstanceOf(RegionFailure.Defect.class, read.failure);
+  }
+
+  @Test
+  @Tag("slow")
+  void veryManyCommittedRowsAskForTheEngine() {
+    assertFalse(leader.region.runner().needsEngineSoon());
+    for (int first = 0; first <= 128 << 10; first += 1_000) {
+      int from = first;
+      write(tx -> {
+        for (int row = from; row < from + 1_000; row++) tx.put(bytes("k" + row), new byte[0]);
+        return "OK";
+      });
+    }
+    assertTrue(leader.region.runner().needsEngineSoon());
   }
 }

@@ -150,4 +150,11 @@ class UndoneOperationsTest {
     })));
     assertOnlyTheOtherWritesRemain();
   }
+
+  @Test
+  void manySmallRowsAreMeasuredAsTheEntryHasThem() {
+    assertNull(failureBetweenTwoWrites(operation(Mode.WRITE, tx -> {
+      for (int i = 0; i < 600; i++) tx.put(bytes("k" + i), new byte[1]);
+    })));
+  }
 }

@@ -222,4 +222,16 @@ class PreparedTransactionTest {
       })).result);
     }
   }
+
+  @Test
+  void onlyAKnownVersionWithinAnEraCountsAsCommittedBeforeAMark() {
+    assertEquals(List.of(false, true, false, false, false), step(OTHER, duties -> {
+      Participant region = duties.participant();
+      region.endEra();
+      boolean withoutEra = region.isCommittedBefore(new Participant.ReadMark(0, 10), 10);
+      Participant.ReadMark mark = new Participant.ReadMark(region.era(() -> 5), 10);
+      return List.of(withoutEra, region.isCommittedBefore(mark, 10), region.isCommittedBefore(mark, 11),
+          region.isCommittedBefore(mark, 0), region.isCommittedBefore(mark, -1));
+    }).result);
+  }
 }

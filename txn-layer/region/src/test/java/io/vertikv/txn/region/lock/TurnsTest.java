@@ -5,17 +5,21 @@ import static io.vertikv.txn.region.TestOperation.put;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
+import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
@@ -163,6 +167,53 @@ class TurnsTest {
     take(TICKET);
     assertEquals(true, isReserved());
     step(Lock.Intent.FREE, "z");
+    assertEquals("element", blocked.result);
+  }
+
+  @Test
+  void aTransactionThatHasClosedTheRegionScansPastATurn() {
+    byte[] record = new SingleKeys().record(bytes("z"), LATER_TICKET.toByteArray());
+    TestOperation close = submit(tx -> {
+      LeaderDuties.of(tx).actFor(Bytes.of(record));
+      LeaderDuties.of(tx).participant().hold(record, List.of(), Participant.Reach.ALL);
+      return "OK";
+    });
+    assertTrue(close.isDone());
+    TestOperation scan = submit(tx -> {
+      LeaderDuties.of(tx).actFor(Bytes.of(record));
+      try (Cursor rows = tx.scan(KeyRange.ALL, Direction.FORWARD)) {
+        return rows.next();
+      }
+    });
+    assertEquals(true, scan.result);
+  }
+
+  @Test
+  void theCheckOfAJointCommitScansPastATurn() {
+    TestOperation check = new TestOperation(Mode.READ, null, tx -> {
+      try (Cursor rows = tx.scan(KeyRange.ALL, Direction.FORWARD)) {
+        return rows.next();
+      }
+    });
+    assertNotNull(leader.region.prepare(check, () -> 0, false));
+    assertEquals(true, check.result);
+  }
+
+  @Test
+  void aWokenClientThatRunsAloneGetsItsElementWithoutATurn() {
+    pass(TICKET);
+    Waiter place = new Waiter("q", false, 0);
+    TestOperation blocked = new TestOperation(Mode.WRITE, null, tx -> {
+      byte[] element = tx.get(bytes("q"));
+      if (element == null) tx.execution().await(place, List.of(bytes("q")));
+      else tx.execution().takeTime();
+      return text(element);
+    });
+    leader.submit(blocked);
+    replicas.loop.elapse(1);
+    leader.run(put("q", "element"));
+    replicas.loop.elapse(Turns.TURN_MILLIS_MAX / 2);
+    assertTrue(blocked.isDone());
     assertEquals("element", blocked.result);
   }
 }

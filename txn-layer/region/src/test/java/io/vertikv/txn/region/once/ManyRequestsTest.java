@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.store.engine.Family;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.Rows;
@@ -20,11 +21,14 @@ import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a region remembers of requests is handed to each child of a split, and may not pile up. */
 class ManyRequestsTest {
@@ -90,5 +94,20 @@ class ManyRequestsTest {
     assertEquals("split", split(leader.region, 1, 30, "c"), "the parent was handed nothing");
     replicas.loop.elapse(RequestLimits.DEFAULT.keptMillis());
     assertEquals("split", split(child(), CHILD + 1, 20, "s"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void nothingIsProposedBehindAFenceOrBesideAnOperationThatRunsAlone(boolean fenced) {
+    replicas.loop.elapse(100);
+    replicas.loop.step(3 * RequestLimits.DEFAULT.keptMillis());
+    List<Runnable> jobs = new ArrayList<>();
+    leader.holdWorkers(jobs);
+    if (fenced) leader.region.runner().fence(true);
+    else leader.submit(new TestOperation(Mode.EXCLUSIVE, null, _ -> "OK"));
+    replicas.loop.elapse(1);
+    long last = leader.group.status().lastIndex();
+    elapse(1_000);
+    assertEquals(last, leader.group.status().lastIndex());
   }
 }

@@ -143,4 +143,29 @@ class DamagedTablesTest {
     stores.loop.elapse(1_000);
     assertTrue(second.quarantine().holds(RIGHT));
   }
+
+  @Test
+  void aSecondPassDoesNotBeginBesideTheFirst() {
+    addDamagedTable("own", Family.WRITE, "n", "z");
+    remove(RIGHT, 12);
+    engine.isInUse = true;
+    tables.everySecond();
+    engine.failing.put(FaultyEngine.Call.DISCARD, EngineFailure.Kind.IO);
+    tables.everySecond();
+    assertThrows(EngineFailure.class, () -> stores.loop.elapse(1));
+    stores.loop.elapse(1);
+    assertEquals(List.of("own"), engine.tableNames());
+  }
+
+  @Test
+  void theOnlyVoterOfANeighbourKeepsTheTable() {
+    stores.remove(LEFT, 3);
+    stores.remove(LEFT, 1);
+    stores.loop.until(() -> second.replica(LEFT).region().membership().voters().size() == 1);
+    addDamagedTable("shared", Family.WRITE, "a", "z");
+    remove(RIGHT, 12);
+    passSeconds(2);
+    assertEquals(List.of("shared"), engine.tableNames());
+    assertFalse(second.quarantine().holds(LEFT));
+  }
 }

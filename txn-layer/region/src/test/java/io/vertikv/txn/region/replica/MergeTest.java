@@ -27,7 +27,11 @@ import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.store.region.RegionRecord;
+import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RequestKind;
+import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.Transport.ReplyTarget;
 import io.vertikv.txn.ChangePosition;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -51,6 +55,7 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.apply.DueDivision;
 import io.vertikv.txn.region.apply.DuePartitions;
 import io.vertikv.txn.region.apply.HistoryHolds;
@@ -76,6 +81,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -84,6 +90,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two regions on three stores, led by different ones, become one. */
@@ -970,5 +977,152 @@ class MergeTest {
       stores.loop.elapse(100);
       assertEquals(before, partitions.get());
     }
+  }
+
+  @Test
+  void aRegionDoesNotDecideAMergeForAnEpochThatItHasNotReached() {
+    RegionHost.Hosted left = stores.leader(LEFT);
+    RegionEpoch epoch = left.region().epoch();
+    List<MergeAnswer> answers = new ArrayList<>();
+    left.executor().merges().asked(new MergeQuestion(MergeQuestion.Wish.COMMIT, RIGHT, epoch.version(), Bytes.utf8("m"),
+        new TreeSet<>(HOLDERS),
+        new MergeState.Frozen(LEFT, new RegionEpoch(epoch.version() + 1, epoch.confVersion() + 1), new LogMark(1, 1)),
+        Collections.emptySortedMap()), answers::add);
+    stores.loop.elapse(100);
+    assertEquals(List.of(new MergeAnswer.Unknown(1)), answers);
+    assertEquals(epoch, left.region().epoch());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "10, 3"})
+  void hintsThatLeadNowhereAreNotFollowedForEver(long stride, int questions) {
+    List<Long> asked = new ArrayList<>();
+    Transport wire = answering(stores.loop, store -> {
+      asked.add(store);
+      return new MergeAnswer.Unknown(store + stride);
+    });
+    List<MergeAnswer> answers = new ArrayList<>();
+    new MergeQuestions(new MergeQuestions.Environment(4, stores.loop, _ -> wire, () -> HOLDERS), stores.store(4).host())
+        .ask(stores.loop,
+            new MergeQuestion(MergeQuestion.Wish.COMMIT, RIGHT, 1, Bytes.utf8("m"), new TreeSet<>(HOLDERS),
+                new MergeState.Frozen(LEFT, RegionEpoch.FIRST, new LogMark(1, 1)), Collections.emptySortedMap()),
+            0, answers::add);
+    stores.loop.until(() -> !answers.isEmpty());
+    assertInstanceOf(MergeAnswer.Unknown.class, answers.getFirst());
+    assertEquals(questions, asked.size());
+  }
+
+  @Test
+  void aTimestampThatComesForAnEarlierTermOpensNoFence() {
+    freeze();
+    RegionHost.Hosted left = stores.leader(LEFT);
+    List<Runnable> late = new ArrayList<>();
+    stores.timestampWaits = late;
+    stores.clockIsStopped = true;
+    stores.release(1);
+    stores.loop.until(() -> !late.isEmpty());
+    stores.timestampWaits = null;
+    left.group().resign();
+    left.group().pump();
+    stores.clockIsStopped = false;
+    stores.lead(LEFT, 1);
+    left.executor().runner().fence(true);
+    late.forEach(Runnable::run);
+    TestOperation read = submit(left.executor(), get("x"));
+    stores.loop.elapse(10);
+    assertFalse(read.isDone());
+  }
+
+  @Test
+  void aReplicaThatKnowsItsSuccessorDoesNotServeWhenItIsElected() {
+    RegionHost.Hosted right = stores.store(3).replica(RIGHT);
+    right.executor().merges().mergedInto(new RegionRoute(LEFT, KeyRange.ALL, new RegionEpoch(9, 9), 1, HOLDERS));
+    assertTrue(stores.leader(RIGHT).executor().reconfiguration().transferLeader(RIGHT + 3));
+    stores.loop.until(right.group()::leads);
+    stores.loop.elapse(100);
+    assertFalse(right.executor().serving());
+  }
+
+  private void leaveAWriteUnapplied(PeerStore store) {
+    store.appliesPaused = true;
+    stores.run(RIGHT, put("y", "3"));
+    stores.loop.until(() -> !ReplicaAbsorber.hasCaughtUp(store.replica(RIGHT)));
+  }
+
+  @Test
+  void aSnapshotGetsTheRoomOfACoveredReplicaOnlyOnceThatHasAppliedItsLog() {
+    PeerStore third = stores.store(3);
+    leaveAWriteUnapplied(third);
+    RegionHost.Hosted right = third.replica(RIGHT);
+    List<Runnable> made = new ArrayList<>();
+    third.absorber().makeRoom(third.replica(LEFT), new RegionRecord(KeyRange.ALL, new RegionEpoch(9, 9)), made::add);
+    stores.loop.elapse(200);
+    assertFalse(right.group().isRetired());
+    third.appliesPaused = false;
+    stores.loop.until(() -> !made.isEmpty());
+    assertNotNull(made.getFirst());
+    assertEquals(List.of("a", "x", "y"), third.keys(Family.WRITE));
+  }
+
+  @Test
+  void aReplicaIsNotOpenWhileItTakesASnapshot() {
+    PeerStore fourth = stores.store(4);
+    stores.join(RIGHT, 50, 4);
+    stores.loop.until(() -> fourth.replica(RIGHT) != null && fourth.replica(RIGHT).group().restoring());
+    assertFalse(fourth.absorber().isOpen(fourth.replica(RIGHT)));
+  }
+
+  /** A learner hears that its region is merged, and something happens while a worker looks at its engine. */
+  @ParameterizedTest
+  @ValueSource(strings = {"nothing", "a left neighbour opens", "it is closed", "a write commits"})
+  void aMergedReplicaIsBuriedOnlyIfNothingNeedsItByThen(String meanwhile) {
+    stores.join(RIGHT, 50, 4);
+    stores.awaitSettled(RIGHT, 50, 4);
+    stores.loop.elapse(100);
+    PeerStore fourth = stores.store(4);
+    RegionHost.Hosted learner = fourth.replica(RIGHT);
+    VirtualRegionLoop home = new VirtualRegionLoop();
+    Transport wire = answering(home,
+        _ -> new MergeAnswer.Merged(new RegionRoute(LEFT, KeyRange.ALL, new RegionEpoch(9, 9), 1, HOLDERS)));
+    MergedReplicas merged = new MergedReplicas(home, fourth.host(),
+        new MergeQuestions(new MergeQuestions.Environment(4, home, _ -> wire, () -> HOLDERS), fourth.host()),
+        fourth.absorber(), fourth.destroyer());
+    merged.look(List.of(learner));
+    merged.look(List.of());
+    home.elapse(1);
+    stores.loop.elapse(1);
+    switch (meanwhile) {
+      case "a left neighbour opens" -> fourth.host().add(stores.store(3).replica(LEFT));
+      case "it is closed" -> fourth.destroyer().takeOutOfService(learner, () -> {});
+      case "a write commits" -> leaveAWriteUnapplied(fourth);
+      default -> {}
+    }
+    home.elapse(1);
+    stores.loop.elapse(10);
+    assertEquals(meanwhile.equals("nothing"), fourth.tombstones().has(RIGHT, 50));
+  }
+
+  /** @param answerOf by store */
+  private static Transport answering(VirtualRegionLoop loop, LongFunction<MergeAnswer> answerOf) {
+    return new Transport() {
+      @Override
+      public void send(long store, GroupMessage message) { throw new AssertionError(message); }
+
+      @Override
+      public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) {
+        loop.execute(() -> reply.answered(answerOf.apply(store).encode()));
+      }
+
+      @Override
+      public void flush() {}
+    };
+  }
+
+  @Test
+  void aReplicaIsNotOpenOnceItsBurialHasBegun() {
+    PeerStore third = stores.store(3);
+    assertTrue(third.absorber().isOpen(third.replica(RIGHT)));
+    third.destroyer().bury(third.replica(RIGHT), () -> {});
+    assertFalse(third.absorber().isOpen(third.replica(RIGHT)));
   }
 }

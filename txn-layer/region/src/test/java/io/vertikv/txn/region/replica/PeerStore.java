@@ -26,6 +26,7 @@ import io.vertikv.store.group.member.LostMajority;
 import io.vertikv.store.group.member.Tombstones;
 import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.Loop.Cancellable;
 import io.vertikv.store.loop.SerialWorker;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.SegmentedLog;
@@ -38,6 +39,8 @@ import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.Transport.ReplyTarget;
+import io.vertikv.store.rpc.Transport.RequestFailure;
 import io.vertikv.store.snapshot.SnapshotBudget;
 import io.vertikv.store.snapshot.SnapshotConfig;
 import io.vertikv.store.snapshot.SnapshotRecovery;
@@ -99,6 +102,7 @@ final class PeerStore {
   /** Why the process would have ended; null: it has not. */
   RuntimeException ended;
   /** What the replicas and the quarantine use until the next crash; null: the engine itself. */
+  boolean appliesPaused;
   private FaultyEngine faulty;
   /** Null: dead. */
   private Life life;
@@ -166,6 +170,8 @@ final class PeerStore {
   }
 
   EmptyReplicas peerFactory() { return life.peerFactory; }
+
+  ReplicaAbsorber absorber() { return life.absorber; }
 
   ReplicaDestroyer destroyer() { return life.destroyer; }
 
@@ -280,7 +286,8 @@ final class PeerStore {
       SerialWorker.Factory lanes = all.loop.lanes(() -> !dead, () -> false);
       LogWriter writer = LogWriter.start(lanes, log, LogWriterConfig.defaults(SyncMode.ALWAYS), all.loop::nanoTime,
           nanos -> {}, Life::fail);
-      ApplyWorker apply = new ApplyWorker(lanes, engine, WriteBehind.NONE, Life::fail);
+      ApplyWorker apply = new ApplyWorker(all.loop.lanes(() -> !dead, () -> appliesPaused), engine, WriteBehind.NONE,
+          Life::fail);
       apply.start("apply");
       RequestDispatcher dispatcher = new RequestDispatcher();
       groups = new LoopGroups(this, dispatcher, (from, message) -> {

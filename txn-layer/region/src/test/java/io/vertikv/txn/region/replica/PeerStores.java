@@ -49,6 +49,8 @@ final class PeerStores {
   Predicate<RequestKind> holdsRequests = kind -> false;
   /** While it is set, the oracle gives no timestamps. */
   boolean clockIsStopped;
+  /** Takes those who wait for a timestamp, instead of a timer; null: none does. */
+  List<Runnable> timestampWaits;
   private final List<Runnable> held = new ArrayList<>();
   private final List<PeerStore> stores = new ArrayList<>();
   private final Set<Long> cutOff = new HashSet<>();
@@ -65,7 +67,10 @@ final class PeerStores {
     public long next() { return clockIsStopped ? 0 : Timestamps.of(loop.wallMillis(), ++given); }
 
     @Override
-    public void whenAvailable(Runnable task) { loop.schedule(WIRE_MILLIS, task); }
+    public void whenAvailable(Runnable task) {
+      if (timestampWaits == null) loop.schedule(WIRE_MILLIS, task);
+      else timestampWaits.add(task);
+    }
   }
 
   PeerStore store(long id) { return stores.get((int) id - 1); }

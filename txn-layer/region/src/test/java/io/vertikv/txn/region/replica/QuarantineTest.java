@@ -12,6 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.raft.log.EntryKind;
+import io.vertikv.raft.log.LogEntry;
+import io.vertikv.raft.log.Payload;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
@@ -33,6 +36,7 @@ import io.vertikv.txn.region.split.SplitChild;
 import io.vertikv.txn.split.KeyCounting;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -482,5 +486,59 @@ class QuarantineTest {
     second.failing.applying = 0;
     stores.loop.until(() -> second.replica(RIGHT) == null);
     assertEquals(List.of("a", "z"), second.keys(Family.WRITE));
+  }
+
+  @Test
+  void aBrokenReplicaWritesNothingMore() {
+    RegionHost.Hosted replica = second.replica(RIGHT);
+    ReplicaGuard guard = new ReplicaGuard(RIGHT, stores.loop, (_, _) -> {});
+    GuardedMachine machine = new GuardedMachine(replica.executor(), guard);
+    guard.broke(new IllegalStateException("an impossible state"));
+    LogEntry next = new LogEntry(replica.group().appliedIndex() + 1, 1, EntryKind.NO_OP, Payload.NONE);
+    EngineBatch batch = new EngineBatch();
+    assertNull(machine.applyOrPostpone(List.of(next), batch));
+    machine.applied(List.of());
+    assertTrue(batch.isEmpty());
+  }
+
+  @Test
+  void theOnlyVoterIsNotQuarantinedWhenItCannotBeOpenedAndNeitherIsARegionWithoutAPeerHere() {
+    stores.remove(RIGHT, 11);
+    stores.remove(RIGHT, 13);
+    stores.loop.elapse(100);
+    MalformedBytes damage = new MalformedBytes("expected by this test");
+    for (long region : List.of(RIGHT, 77L)) {
+      assertSame(damage, assertThrows(MalformedBytes.class, () -> second.quarantine().admits(region, () -> {
+        throw damage;
+      })));
+      assertFalse(second.quarantine().holds(region));
+    }
+  }
+
+  @Test
+  void aReplicaDoesNotCountAsRemovedBeforeItsQuarantineIsOnTheDisk() throws IOException {
+    FaultyEngine engine = second.restartFaulty();
+    engine.failing.put(FaultyEngine.Call.WRITE, EngineFailure.Kind.DISK_FULL);
+    second.replica(RIGHT).guard().broke(new IllegalStateException("an impossible state"));
+    for (int turn = 0; turn < 200; turn++) {
+      stores.loop.turns(1);
+      assertFalse(second.quarantine().isRemoved(RIGHT));
+    }
+    assertTrue(second.quarantine().holds(RIGHT));
+  }
+
+  @Test
+  void aRemovedReplicaIsDestroyedOnceHoweverLongThatTakes() {
+    List<QuarantineRecord> asked = new ArrayList<>();
+    second.quarantine().destroyOnly(_ -> false);
+    second.replica(RIGHT).guard().broke(new IllegalStateException("an impossible state"));
+    stores.loop.until(() -> second.replica(RIGHT) == null);
+    stores.remove(RIGHT, 12);
+    stores.loop.until(() -> second.quarantine().isRemoved(RIGHT));
+    second.quarantine().destroyOnly(asked::add);
+    second.quarantine().everySecond();
+    second.quarantine().everySecond();
+    assertEquals(1, asked.size());
+    stores.loop.until(() -> !second.quarantine().holds(RIGHT));
   }
 }

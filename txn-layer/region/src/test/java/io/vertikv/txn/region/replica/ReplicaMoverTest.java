@@ -7,15 +7,23 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.raft.message.HeartbeatReply;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.rpc.NoTransport;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.store.version.Feature;
+import io.vertikv.store.version.NodeVersion;
 import io.vertikv.txn.region.RegionKeys;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Store 1 leads a region, and moves its replica while something else happens to it. */
 class ReplicaMoverTest {
@@ -78,5 +86,25 @@ class ReplicaMoverTest {
     assertSame(before, first.replica(REGION));
     stores.lead(REGION, 1);
     assertEquals("1", stores.run(REGION, get("a")).result);
+  }
+
+  @Test
+  void aLeaderThatHasJustHeardOfALaterTermIsNotMoved() {
+    first.move(mover, REGION);
+    before.group().step(2, new HeartbeatReply(2, before.group().term() + 1, 0, 0));
+    stores.loop.elapse(100);
+    assertSame(before, first.replica(REGION));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTransferWaitsForNoPreloadAfterItsDeadlineOrInAnOlderCluster(boolean isOlder) {
+    ClusterVersion version = isOlder
+        ? new ClusterVersion(new NodeVersion("", Feature.NEWEST), Feature.PRELOADED_TRANSFERS.since() - 1)
+        : ClusterVersion.newest();
+    List<Long> targets = new ArrayList<>();
+    assertTrue(new PreloadedTransfers(new NoTransport(stores.loop), version).begin(before, 2,
+        stores.loop.nanoTime() + (isOlder ? 1 : 0), targets::add));
+    assertEquals(List.of(2L), targets);
   }
 }

@@ -25,6 +25,10 @@ import io.vertikv.store.group.member.CreatePeerAnswer;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.PeerAddresses;
 import io.vertikv.store.group.member.Tombstone;
+import io.vertikv.store.raftlog.LogOperation;
+import io.vertikv.store.raftlog.StoredMark;
+import io.vertikv.store.raftlog.StoredState;
+import io.vertikv.store.raftlog.writer.LogAdmission;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.rpc.RequestKind;
@@ -672,5 +676,48 @@ class ReplicasComeAndGoTest {
     assertEquals("it is not known here where peer 3 lives", RegionSplit.refusal(stores.founded,
         List.of(new SplitChild(CHILD, bytes("m"), CHILDS_PEERS)), stores.founded.membership(),
         PeerAddresses.of(Map.of(1L, 1L, 2L, 2L))));
+  }
+
+  @Test
+  void anExclusionLeavesAReplicaToWhoeverHasTakenItOutOfService() {
+    stores.loop.elapse(100);
+    PeerStore second = stores.store(2);
+    second.destroyer().takeOutOfService(second.replica(REGION), () -> {});
+    second.destroyer().exclude(REGION, 2, stores.loop, () -> {});
+    stores.loop.elapse(100);
+    assertTrue(second.tombstones().has(REGION, 2));
+    assertEquals(List.of("a", "z"), second.keys(Family.WRITE));
+  }
+
+  @Test
+  void aNewReplicaDoesNotInheritTheVoteOfTheLastOne() {
+    List<String> logged = new ArrayList<>();
+    assertEquals(LogAdmission.ACCEPTED, fourth.host().shared.writer().append(
+        new LogOperation.Reset(REGION, new StoredState(3, 1, 0), new StoredMark(0, 0)), stores.loop,
+        _ -> logged.add("vote")));
+    stores.loop.until(() -> !logged.isEmpty());
+    assertRefused("the log of the last replica is not gone yet", ask(fourth, wish(REGION, 51, KeyRange.ALL)));
+  }
+
+  @Test
+  void aReplicaThatIsOpenedWhileTheDiskIsCheckedIsNotCreatedAgain() {
+    List<CreatePeerAnswer> answers = new ArrayList<>();
+    fourth.peerFactory().create(wish(REGION, 50, KeyRange.ALL), answers::add);
+    fourth.host().add(stores.store(2).replica(REGION));
+    stores.loop.until(() -> !answers.isEmpty());
+    assertRefused("a replica of the region has just been opened", answers.getFirst());
+  }
+
+  @Test
+  void aChildThatIsTakenOutOfServiceStopsCampaigning() {
+    stores.holdsMessages = message -> message.group() == CHILD;
+    stores.split(REGION, CHILD, "m", CHILDS_PEERS);
+    PeerStore first = stores.store(1);
+    stores.loop.until(() -> first.replica(CHILD) != null);
+    first.destroyer().takeOutOfService(first.replica(CHILD), () -> {});
+    stores.loop.elapse(1);
+    int sent = stores.held();
+    stores.loop.elapse(20);
+    assertEquals(sent, stores.held());
   }
 }

@@ -124,4 +124,12 @@ class ReplicationWaitersTest {
     assertEquals(3, late.result);
     assertEquals(2, late.runs);
   }
+
+  @Test
+  void aClientBeyondTheLimitIsRefused() {
+    for (int i = 0; i < Waiters.COUNT_MAX; i++) leader.region.submit(Copies.wanted(4));
+    Copies last = Copies.wanted(4);
+    leader.run(last);
+    assertInstanceOf(RegionFailure.Busy.class, last.failure);
+  }
 }
