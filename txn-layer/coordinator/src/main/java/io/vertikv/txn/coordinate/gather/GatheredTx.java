@@ -541,6 +541,8 @@ public final class GatheredTx extends BufferedTx {
 
   @Override
   public void deleteRange(KeyRange range) {
+    // The last region would refuse it only after the commit.
+    if (range.unbounded()) throw new IllegalArgumentException("a deleted range needs an end key: " + range);
     requireAllClosed();
     deleteAllIn(range);
   }

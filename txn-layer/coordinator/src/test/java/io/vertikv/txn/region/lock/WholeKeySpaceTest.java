@@ -179,6 +179,16 @@ class WholeKeySpaceTest {
     assertEquals(Set.of("c"), run(putAndList("c")));
   }
 
+  @Test
+  void aRangeWithoutAnEndIsRefusedBeforeAnyRegionIsCleared() {
+    regions.splitKnown("b");
+    assertInstanceOf(RegionFailure.Defect.class, refusal(new Whole(Mode.EXCLUSIVE, tx -> {
+      tx.region().deleteRange(KeyRange.ALL);
+      return "OK";
+    })));
+    assertEquals(Set.of("a", "c"), run(list()));
+  }
+
   /** Each leaves two keys, one in each region, that are named after it. */
   @Test
   void nobodySeesHalfOfWhatWasCleared() {
