@@ -261,10 +261,14 @@ public final class Login {
 
   /** The arguments, with the user's rules where the command calls others or finds its keys itself, and with the deadline of a write. */
   public Args sign(BoundCommand command, Args args) {
-    Args signed = withCaller(command, args);
+    return withDeadline(command, withCaller(command, args));
+  }
+
+  /** The arguments, with the connection's deadline if the command writes. */
+  public Args withDeadline(BoundCommand command, Args args) {
     return writeDeadline == 0 || command.mode == Mode.READ
-        ? signed
-        : signed.by(Caller.withDeadline(signed.caller(), writeDeadline));
+        ? args
+        : args.by(Caller.withDeadline(args.caller(), writeDeadline));
   }
 
   private Args withCaller(BoundCommand command, Args args) {

@@ -186,7 +186,8 @@ final class Dispatcher implements Dispatch {
     } else if (waits && !session.intake().mayKeep(BlockingOperation.bytesOf(args))) {
       refuse(session, route, args, Errors.OVERLOADED);
     } else if (waits) {
-      session.enqueue(new BlockingOperation(session, route, args), args.totalBytes() + COMMAND_BYTES).begin();
+      session.enqueue(new BlockingOperation(session, route, session.login().withDeadline(route, args)),
+          args.totalBytes() + COMMAND_BYTES).begin();
     } else if (route.kind == Kind.AGGREGATE) {
       frontLoop.submitWalk(enqueue(session, route, args));
     } else if (route.scope == Scope.KEYSPACE

@@ -172,6 +172,36 @@ class LateWritesTest extends SitesFixture {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"BLPOP k 0", "BLPOP other k 0", "BLMOVE k other LEFT LEFT 0"})
+  void aBlockingCommandTakesNothingAfterTheDeadline(String line) throws IOException {
+    Site target = site("target");
+    List<String> pop = List.of(line.split(" ", -1));
+    call(target, "RPUSH k a b");
+    try (RespLink client = tool.to(target).open()) {
+      client.call("WRITE-DEADLINE", 1_000);
+      client.call(pop);
+      world.pass(1_000);
+      assertRefused("deadline", () -> client.call(pop));
+    }
+    assertEquals(RespReply.integer(1), call(target, "LLEN k"));
+  }
+
+  @Test
+  void aClientThatWaitsBeyondItsDeadlineLeavesTheElementToTheNext() throws IOException {
+    Site target = site("target");
+    try (RespLink late = tool.to(target).open(); RespLink next = tool.to(target).open()) {
+      late.call("WRITE-DEADLINE", 1_000);
+      late.tell("BLPOP", "k", 0);
+      world.pass(1_000);
+      next.tell("BLPOP", "k", 0);
+      world.pass(100);
+      call(target, "RPUSH k a");
+      assertTrue(late.in().reply().is(ErrorKind.PAST_DEADLINE));
+      assertEquals("a", ReplyParts.text(ReplyParts.items(next.in().reply()).getLast()));
+    }
+  }
+
   @Test
   void aDeadlineLeavesTheRulesOfAUserInForce() throws IOException {
     Site target = site("target");
