@@ -138,6 +138,8 @@ public final class Errors {
       case RegionFailure.TooOld _ ->
         ErrorKind.TOO_OLD.text("Later writes have replaced that snapshot, and it is no "
             + "longer kept (gc.snapshot-age-max, gc.history-max, gc.retention). Start a new transaction.");
+      case RegionFailure.Unavailable late when late.equals(RegionFailure.PAST_DEADLINE) ->
+        ErrorKind.PAST_DEADLINE.text();
       case RegionFailure.Unavailable(String reason) ->
         ErrorKind.TRY_AGAIN.text("The data can not be reached right now. Nothing was done. " + reason);
       case RegionFailure.Unknown(String reason) ->

@@ -84,6 +84,7 @@ class ErrorKindTest {
     assertKind(ErrorKind.DUMP_TOO_LONG, DumpCommands.TOO_LARGE);
     assertKind(ErrorKind.WRONG_TYPE, CommandError.WRONG_TYPE);
     assertEquals(ErrorKind.TRY_AGAIN, ErrorKind.of(Errors.text(new RegionFailure.NotLeader(1))));
+    assertEquals(ErrorKind.PAST_DEADLINE, ErrorKind.of(Errors.text(RegionFailure.PAST_DEADLINE)));
     assertEquals(ErrorKind.UNKNOWN, ErrorKind.of(Errors.text(new RegionFailure.Unknown("why"))));
     assertEquals(ErrorKind.LOCK_TIMEOUT, ErrorKind.of(Errors.text(new RegionFailure.LockTimeout())));
     assertEquals(ErrorKind.TOO_OLD, ErrorKind.of(Errors.text(new RegionFailure.TooOld())));

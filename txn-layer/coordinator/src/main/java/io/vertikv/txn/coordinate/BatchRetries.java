@@ -100,7 +100,8 @@ final class BatchRetries {
     List<MemberPipeline> left = members.fail(member -> {
       if (reason == EXPIRING && size == 1) member.noteExpiredAttempt(nowNanos + home.patienceNanos());
       // The conflicts of shared batches fail a member only after an attempt alone and with all its locks, however long those batches took.
-      boolean goesOn = (reason == CONTENDED || reason == CHANGED || reason == EXPIRING)
+      boolean goesOn = (reason == CONTENDED || reason == CHANGED || reason == EXPIRING
+          || reason == RegionFailure.PAST_DEADLINE)
           && member.place == Member.Place.SHARED
           && !(size == 1 && member.locksAll());
       if (member.isLate(nowNanos) && !goesOn) return reason;

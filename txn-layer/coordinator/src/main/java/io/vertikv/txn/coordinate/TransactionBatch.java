@@ -643,10 +643,18 @@ final class TransactionBatch {
         home.scheduler().window().lost(members.size());
         if (tried == null && home.triesLocks(members.size())) home.readOnlyUnits().learnFrom(tx.known().touched());
       }
-      if (missedDeadline)
-        members.get(0).noteLateCommit(TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - sentNanos));
+      long tookMillis = TimeUnit.NANOSECONDS.toMillis(home.loop().nanoTime() - sentNanos);
+      boolean expired = missedDeadline && (tx.writeDeadlines().isEmpty() || hasTtlEndedAfter(tookMillis));
+      if (expired) members.get(0).noteLateCommit(tookMillis);
       if (conflict) retries.retryAfterBackoff(BatchRetries.CONTENDED);
-      else retries.retryAfterBackoff(missedDeadline ? BatchRetries.EXPIRING : BatchRetries.REFUSED);
+      else if (expired) retries.retryAfterBackoff(BatchRetries.EXPIRING);
+      else retries.retryAfterBackoff(missedDeadline ? RegionFailure.PAST_DEADLINE : BatchRetries.REFUSED);
+    }
+
+    /** A region does not say whether the prewrite has missed the end of a TTL or the deadline of a connection. */
+    private boolean hasTtlEndedAfter(long tookMillis) {
+      long endMillis = tx.clock().deadlineMillis();
+      return endMillis != 0 && Math.max(tx.nowMillis() + tookMillis, home.loop().wallMillis()) >= endMillis;
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.vertikv.store.health.MonotonicClocks;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
@@ -166,6 +167,23 @@ class ExpiringBatchTest {
     regions.deliverDelayed();
     assertEquals(false, result(late));
     assertArrayEquals(bytes("in time"), (byte[]) at("z", new TestOperation(Mode.READ, null, tx -> tx.get(bytes("z")))));
+  }
+
+  /** The sender gives up a deadline that a leader cannot check, but only if it hears the true cause. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDeadlineOnAClockThatNoRegionKnowsIsNotBlamedOnExpiry(boolean readsTtl) throws IOException {
+    begin(new TestReplicas(folder));
+    putExpiring("a", 3_600_000);
+    long deadline = new MonotonicClocks(-1, () -> 0, 0).reading() + TTL_MILLIS;
+    TestOperation refused = block(tx -> {
+      if (readsTtl) tx.get(bytes("a"));
+      tx.execution().orderBefore(deadline);
+      for (String key : List.of("b", "z")) tx.put(bytes(key), bytes("v"));
+      return true;
+    });
+    loop.until(refused::isDone);
+    assertEquals(RegionFailure.PAST_DEADLINE, refused.failure);
   }
 
   @Test

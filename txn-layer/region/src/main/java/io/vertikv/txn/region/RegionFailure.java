@@ -5,6 +5,9 @@ import java.util.List;
 
 /** Why an operation has no outcome (docs/internals/internals.md, "Failures as the client sees them"). */
 public sealed interface RegionFailure {
+  /** Regions have kept refusing the prewrite because of {@link io.vertikv.txn.Execution#orderBefore}. Nodes know it by its text. */
+  RegionFailure PAST_DEADLINE = new Unavailable("the deadline of its writes may have passed");
+
   /** Not executed: another store leads; 0 when none is known to. Try there. */
   record NotLeader(long leaderStore) implements RegionFailure {}
 
