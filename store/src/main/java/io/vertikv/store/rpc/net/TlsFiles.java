@@ -3,6 +3,7 @@ package io.vertikv.store.rpc.net;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.ClientSSLOptions;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
@@ -31,12 +33,13 @@ import javax.net.ssl.X509KeyManager;
  * The files of TLS. Between stores it is mutual: each shows a certificate, and believes those that the authority has signed.
  *
  * @param certificate PEM: the node's certificate, and those between it and the authority
- * @param key PEM, PKCS 8
+ * @param key PEM, PKCS 8: RSA or EC
  * @param authority PEM: the certificates that sign those of others; empty where nobody is asked for one
  * @param hostsChecked whether a store's certificate must name the host that was dialed
  */
 public record TlsFiles(Path certificate, Path key, Optional<Path> authority, boolean hostsChecked) {
-  private static final List<String> KEY_TYPES = List.of("EC", "RSA", "EdDSA");
+  private static final List<String> KEY_TYPES = List.of("EC", "RSA");
+  private static final String USABLE_KEYS = "the key must be an RSA or EC (ECDSA) key in PEM without a passphrase, and not Ed25519 or Ed448";
   private static final Set<String> PROTOCOLS = Set.of("TLSv1.3", "TLSv1.2");
 
   /** When the first certificate of each file expires. */
@@ -82,23 +85,32 @@ public record TlsFiles(Path certificate, Path key, Optional<Path> authority, boo
      */
     void check(Vertx vertx) throws Exception {
       if (authority.isPresent()) trust().getTrustManagerFactory(vertx);
-      X509KeyManager keys = (X509KeyManager) identity().getKeyManagerFactory(vertx).getKeyManagers()[0];
+      X509KeyManager keys = keys(vertx);
       for (String type : KEY_TYPES) {
         String[] aliases = keys.getServerAliases(type, null);
         if (aliases == null) continue;
         checkPair(keys.getPrivateKey(aliases[0]), keys.getCertificateChain(aliases[0])[0]);
         return;
       }
-      throw new CertificateException("a key that is none of " + KEY_TYPES);
+      throw new KeyException(USABLE_KEYS);
+    }
+
+    /** Vert.x refuses other keys without saying which ones it reads. */
+    private X509KeyManager keys(Vertx vertx) throws Exception {
+      try {
+        return (X509KeyManager) identity().getKeyManagerFactory(vertx).getKeyManagers()[0];
+      } catch (VertxException unreadable) {
+        // It is not made the cause, because a node reports only the innermost one.
+        KeyException refusal = new KeyException(USABLE_KEYS + ": " + unreadable.getMessage());
+        refusal.addSuppressed(unreadable);
+        throw refusal;
+      }
     }
 
     /** Files that are replaced one after the other may not match for a moment. */
     private static void checkPair(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
-      Signature signature = Signature.getInstance(switch (key.getAlgorithm()) {
-        case "EC" -> "SHA256withECDSA";
-        case "RSA" -> "SHA256withRSA";
-        default -> key.getAlgorithm();
-      });
+      Signature signature = Signature
+          .getInstance(key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA");
       signature.initSign(key);
       byte[] signed = signature.sign();
       signature.initVerify(certificate.getPublicKey());

@@ -1,7 +1,9 @@
 package io.vertikv.store.rpc.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertx.core.Vertx;
@@ -39,6 +41,15 @@ class TlsFilesTest {
     assertEquals(Instant.parse("2120-01-01T00:00:00Z"), one.read(vertx).expiry().certificate());
     TlsFiles mixed = new TlsFiles(one.certificate(), write("other", algorithm).key(), one.authority(), true);
     assertThrows(GeneralSecurityException.class, () -> mixed.read(vertx));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Ed25519", "Ed448", "ML-DSA"})
+  void aKeyOfAnotherTypeIsRefusedWithTheTypesThatWork(String algorithm, Vertx vertx) throws Exception {
+    TlsFiles files = write("other", algorithm);
+    GeneralSecurityException refusal = assertThrows(GeneralSecurityException.class, () -> files.read(vertx));
+    assertTrue(refusal.getMessage().startsWith("the key must be an RSA or EC (ECDSA) key"), refusal::toString);
+    assertNull(refusal.getCause(), "a node reports the innermost cause");
   }
 
   @Test
