@@ -98,9 +98,7 @@ public final class SegmentedLog implements AutoCloseable {
     expectSound();
     if (operations.isEmpty()) return WriteOutcome.WRITTEN;
     try {
-      boolean entries = false;
-      for (int i = 0; i < operations.size(); i++) entries |= operations.get(i).payloadBytes() > 0;
-      if (!makeRoom(bytesOf(operations), entries)) return WriteOutcome.NO_SPACE;
+      if (!makeRoom(bytesOf(operations), keptBehind(operations))) return WriteOutcome.NO_SPACE;
       beginBatch();
       for (int i = 0; i < operations.size(); i++) write(operations.get(i), isContinued(operations, i));
       endBatch();
@@ -112,7 +110,7 @@ public final class SegmentedLog implements AutoCloseable {
 
   /** True when {@link #write} needs no new segment for them, and so does not sync. */
   public boolean fits(List<? extends LogOperation> operations) {
-    return bytesOf(operations) <= room(true);
+    return bytesOf(operations) <= room(controlReserve());
   }
 
   private static long bytesOf(List<? extends LogOperation> operations) {
@@ -122,8 +120,19 @@ public final class SegmentedLog implements AutoCloseable {
     return bytes;
   }
 
-  private long room(boolean entries) {
-    return segments.active().file.capacity() - segments.active().end - (entries ? controlReserve() : 0);
+  /** What a batch must leave of the segment: votes leave room for compactions, and those for the mark that deletes segments. */
+  private long keptBehind(List<? extends LogOperation> operations) {
+    long kept = MARK_BYTES;
+    for (int i = 0; i < operations.size(); i++) {
+      LogOperation operation = operations.get(i);
+      if (operation.payloadBytes() > 0) return controlReserve();
+      if (operation instanceof LogOperation.Append) kept = controlReserve() / 2;
+    }
+    return kept;
+  }
+
+  private long room(long keptBytes) {
+    return segments.active().file.capacity() - segments.active().end - keptBytes;
   }
 
   /** Makes all that was written survive a power cut; does nothing when it already does. */
@@ -222,7 +231,7 @@ public final class SegmentedLog implements AutoCloseable {
     if (poison == null) {
       sync();
       // The last batch has no successor whose mark would call it synced: say so now.
-      if (makeRoom(MARK_BYTES, false)) {
+      if (makeRoom(MARK_BYTES, 0)) {
         beginBatch();
         endBatch();
         sync();
@@ -305,7 +314,7 @@ public final class SegmentedLog implements AutoCloseable {
         quarantine(move.group(), damage);
       }
     }
-    if (moving.isEmpty() || !makeRoom(bytes, true)) return false;
+    if (moving.isEmpty() || !makeRoom(bytes, controlReserve())) return false;
     beginBatch();
     for (Map.Entry<LogReclaimer.Move, List<StoredEntry>> moved : moving.entrySet()) {
       rewrite(moved.getKey().group(), moved.getValue());
@@ -330,7 +339,7 @@ public final class SegmentedLog implements AutoCloseable {
   /** The log must know that it does not need them before they go, or else recovery would miss them. */
   private boolean deleteBelow(long first) throws IOException {
     firstSegment = first;
-    if (!makeRoom(MARK_BYTES, false)) return false;
+    if (!makeRoom(MARK_BYTES, 0)) return false;
     beginBatch();
     endBatch();
     sync();
@@ -365,10 +374,10 @@ public final class SegmentedLog implements AutoCloseable {
     changed.clear();
   }
 
-  /** True when the active segment has room for that many bytes, which may be a new one. */
-  private boolean makeRoom(long bytes, boolean entries) throws IOException {
+  /** True when the active segment has room for that many bytes and for those kept behind them. It may be a new one. */
+  private boolean makeRoom(long bytes, long keptBytes) throws IOException {
     Segment active = segments.active();
-    if (bytes <= room(entries)) return true;
+    if (bytes <= room(keptBytes)) return true;
     long capacity = Math.max(config.segmentBytes(), SegmentHeader.BYTES + bytes + controlReserve());
     if (capacity > RaftLogConfig.SEGMENT_BYTES_MAX) {
       throw new IllegalArgumentException("a batch of " + bytes + " bytes exceeds a segment's largest size");

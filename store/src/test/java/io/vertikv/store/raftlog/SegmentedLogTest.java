@@ -335,25 +335,57 @@ class SegmentedLogTest {
     assertEquals(List.of("y".repeat(3000)), payloads(reopened.group(2)));
   }
 
-  /** Votes use up the room that is kept for compactions, at times down to less than the mark that a deletion and a close write. */
   @Test
-  void aLogWithoutRoomForAMarkDeletesNoSegmentThatAStartWouldMiss() throws IOException {
-    int refusals = 0;
+  void votesOnAFullDiskLeaveRoomToDeleteASegment() throws IOException {
     for (int bytes = 3000; bytes < 3120; bytes += 8) {
       SimLogDevice disk = Logs.device();
       SegmentedLog log = SegmentedLog.open(disk, SMALL);
       writeEach(log, append(1, 1, 1, "x".repeat(3000)), append(2, 1, 1, "y".repeat(bytes)), new LogOperation.Remove(1));
-      disk.spaceBytes(0);
-      long term = 0;
-      while (log.write(List.of(state(2, term + 1, 0, 0))) == WriteOutcome.WRITTEN) term++;
-      if (!log.reclaim()) refusals++;
+      long term = voteUntilFull(disk, log);
+      assertTrue(log.reclaim(), "behind an entry of " + bytes + " bytes");
       log.close();
       disk.spaceBytes(Long.MAX_VALUE);
       SegmentedLog reopened = reopened(disk, SMALL);
       assertEquals(term, reopened.group(2).state().term());
       assertEquals(List.of("y".repeat(bytes)), payloads(reopened.group(2)));
     }
-    assertTrue(refusals > 0);
+  }
+
+  @Test
+  void votesOnAFullDiskLeaveRoomForTheRemovalThatFreesASegment() throws IOException {
+    SegmentedLog log = SegmentedLog.open(device, new RaftLogConfig(16_384, 4096, 0, 4, 4096));
+    writeEach(log, append(1, 1, 1, "x".repeat(12_000)), append(2, 1, 1, "y".repeat(12_000)));
+    voteUntilFull(device, log);
+    assertEquals(WriteOutcome.WRITTEN, log.write(List.of(new LogOperation.Remove(1))));
+    assertTrue(log.reclaim());
+  }
+
+  /** Returns the last term that group 2 has written. */
+  private static long voteUntilFull(SimLogDevice disk, SegmentedLog log) {
+    disk.spaceBytes(0);
+    long term = 0;
+    while (log.write(List.of(state(2, term + 1, 0, 0))) == WriteOutcome.WRITTEN) term++;
+    return term;
+  }
+
+  /** Each step of deletions writes a mark, and here another program takes the space that a step frees. */
+  @Test
+  void aLogWithoutRoomForAMarkDeletesNoSegmentThatAStartWouldMiss() throws IOException {
+    SegmentedLog log = SegmentedLog.open(device, SMALL);
+    for (int index = 1; index <= 70; index++) writeEach(log, append(1, index, 1, "x".repeat(3000)));
+    writeEach(log, append(2, 1, 1, "y".repeat(3000)));
+    device.spaceBytes(0);
+    long removed = 2;
+    writeEach(log, new LogOperation.Remove(1));
+    while (log.write(List.of(new LogOperation.Remove(removed + 1))) == WriteOutcome.WRITTEN) removed++;
+    assertTrue(log.reclaim());
+    while (log.reclaim()) assertTrue(log.segmentCount() > 1);
+    assertTrue(log.reclaimable());
+    log.close();
+    device.spaceBytes(Long.MAX_VALUE);
+    SegmentedLog reopened = reopened(device, SMALL);
+    assertEquals(List.of(), payloads(reopened.group(1)));
+    assertEquals(List.of("y".repeat(3000)), payloads(reopened.group(2)));
   }
 
   @Test
