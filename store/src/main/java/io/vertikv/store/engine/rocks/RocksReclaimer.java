@@ -160,7 +160,11 @@ final class RocksReclaimer {
       // Snapshots are counted after this one is taken, because any older one may read what is dead for it.
       boolean quiet = db.getLongProperty("rocksdb.num-snapshots") == 1 && isAlone();
       flush.run();
-      if (quiet) for (ColumnFamilyHandle family : families) dropped |= dropDead(family, then);
+      // A flush that RocksDB has begun by itself may hold the deletions, and on a full disk it may not end.
+      if (!quiet || db.getAggregatedLongProperty("rocksdb.num-immutable-mem-table") > 0) return false;
+      // Some records are always in memory, so the caller does not flush for their deletions. Steps free their tables.
+      for (Family family : Family.values())
+        if (family != Family.META) dropped |= dropDead(families.get(family.ordinal()), then);
     } finally {
       db.releaseSnapshot(now);
     }

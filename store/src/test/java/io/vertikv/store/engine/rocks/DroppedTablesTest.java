@@ -5,11 +5,13 @@ import static io.vertikv.store.engine.rocks.RandomRows.key;
 import static io.vertikv.store.engine.rocks.RandomRows.range;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.ReclaimOutcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactionOptions;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
@@ -241,5 +244,37 @@ class DroppedTablesTest {
     assertEquals(ReclaimOutcome.NOTHING, outcome);
     assertTrue(tables().sums().tableBytes() < 1 << 20);
     assertEquals(List.of(0, 1), rows());
+  }
+
+  private void giveBackForLong() throws RocksDBException {
+    for (int look = 0; look < 20; look++) bare.parts.giveBack();
+  }
+
+  /** A crash would keep the drop, and lose the rest of the batch that has deleted the row. */
+  @Test
+  void aTableStaysWhileTheFlushOfItsDeletionsHasNotEnded() throws RocksDBException {
+    put(0, 1);
+    flushTo(LAST_LEVEL, ONE_TABLE);
+    delete(0, 1);
+    db.pauseBackgroundWork();
+    try (FlushOptions background = new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
+      db.flush(background, bare.parts.families);
+      giveBackForLong();
+      assertNotNull(bare.parts.reads.get(Family.WRITE, key(0), ReadTier.FLUSHED));
+    } finally {
+      db.continueBackgroundWork();
+    }
+    bare.parts.flush();
+    assertTrue(dropDead());
+  }
+
+  @Test
+  void aTableOfRecordsStaysWhileTheirDeletionsAreOnlyInMemory() throws RocksDBException {
+    family = bare.parts.handle(Family.META);
+    bare.put(Family.META, 0, BYTES);
+    flushTo(LAST_LEVEL, ONE_TABLE);
+    delete(0, 1);
+    giveBackForLong();
+    assertNotNull(bare.parts.reads.get(Family.META, key(0), ReadTier.FLUSHED));
   }
 }
