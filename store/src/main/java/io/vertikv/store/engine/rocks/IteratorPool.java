@@ -37,7 +37,12 @@ final class IteratorPool implements AutoCloseable {
     if (!BoundedIterator.canReuseFor(range)) return BoundedIterator.fresh(db, handle, base, range);
     BoundedIterator iterator = idle(family, tier).poll();
     if (iterator == null) iterator = BoundedIterator.reusable(db, handle, base);
-    iterator.reuseFor(range);
+    try {
+      iterator.reuseFor(range);
+    } catch (RocksDBException failure) {
+      iterator.close();
+      throw failure;
+    }
     return iterator;
   }
 
