@@ -90,7 +90,7 @@ final class SocketDialer implements Dialer {
   }
 
   /** Nobody listens there, or the network is down: the other way would fail as well. */
-  private static boolean isAbsent(Throwable failure) {
+  static boolean isAbsent(Throwable failure) {
     return failure instanceof ConnectException || failure instanceof UnknownHostException
         || failure instanceof NoRouteToHostException;
   }
