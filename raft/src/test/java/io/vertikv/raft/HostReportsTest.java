@@ -26,8 +26,10 @@ import io.vertikv.raft.message.Envelope;
 import io.vertikv.raft.message.Heartbeat;
 import io.vertikv.raft.message.HeartbeatReply;
 import io.vertikv.raft.message.InstallSnapshot;
+import io.vertikv.raft.message.PreVoteReply;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.message.TimeoutNow;
+import io.vertikv.raft.message.VoteReply;
 import io.vertikv.raft.progress.ProgressState;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.DropReason;
@@ -197,6 +199,7 @@ class HostReportsTest {
     }
     assertNotEquals(leases.get(0), leases.get(1));
     assertEquals(leases.get(0), leases.get(2));
+    assertNotEquals(leases.get(0), null);
     bench.node().proposeMembership(MembershipChange.of(new PeerChange.Demote(2), new PeerChange.Demote(3)));
     StoreLease joint = bench.node().storeLease();
     bench.step(new HeartbeatReply(2, 2, 0, 0, 9));
@@ -214,5 +217,29 @@ class HostReportsTest {
   @Test
   void aSecondLeaderOfATermIsABrokenInvariant() {
     assertThrows(InvariantBroken.class, () -> leader().step(new Heartbeat(2, 2, 0, 0, 0)));
+  }
+
+  @Test
+  void aLeaseDoesNotRestOnAPromiseOfAStoreThatIsNotKnown() {
+    RestoredState restored = new RestoredState(new HardState(2, 0, 0), Membership.of(PeerSet.of(1, 2, 3)), 0,
+        new StableLog());
+    RaftNode node = new RaftNode(Bench.config(), 1, restored, new SplittableRandom(1), 0, _ -> null);
+    long now = 1_000 * Bench.MILLI;
+    node.tick(now);
+    node.campaign();
+    for (long peer = 2; peer <= 3; peer++) node.step(new PreVoteReply(peer, 3, true), now);
+    node.ready().append().ifPresent(append -> node.onAppended(append.ack()));
+    for (long peer = 2; peer <= 3; peer++) node.step(new VoteReply(peer, 3, true), now);
+    assertTrue(node.isLeader());
+    for (long peer = 2; peer <= 3; peer++) node.step(new AppendAccepted(peer, 3, 1, now, 7), now);
+    assertFalse(node.storeLease().holds(now));
+  }
+
+  @Test
+  void aPeerThatWasReportedEmptyAndFollowsTheWholeLogNeedsNoSnapshot() {
+    Bench bench = leader();
+    bench.node().reportEmpty(3);
+    bench.step(new AppendAccepted(3, 2, 0, 0));
+    assertEquals(ProgressState.REPLICATING, bench.node().status().peers().getLast().state());
   }
 }

@@ -154,4 +154,12 @@ class MembershipTest {
     assertThrows(IllegalArgumentException.class,
         () -> new Membership(PeerSet.of(1), PeerSet.of(1), PeerSet.of(2), PeerSet.of(2)));
   }
+
+  @Test
+  void peersAndAttachmentsAreEqualOnlyByTheirContent() {
+    assertEquals(PeerSet.of(1, 2), PeerSet.of(1).plus(2));
+    assertNotEquals(PeerSet.NONE, null);
+    assertEquals(Attachment.of(new byte[]{1}), Attachment.of(new byte[]{1}));
+    assertNotEquals(Attachment.NONE, null);
+  }
 }

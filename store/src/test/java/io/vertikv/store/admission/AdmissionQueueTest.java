@@ -235,4 +235,14 @@ class AdmissionQueueTest {
 
     assertFalse(model.queue.isOverloaded());
   }
+
+  @Test
+  void aConnectionThatDoesNotWaitTakesNobodyOutOfTheQueue() {
+    List<Client> crowd = model.crowd(1_500, 16);
+    model.pass(SETTLING_MILLIS);
+    model.queue.cancel(model.queue.newPlace(() -> {}, 0, 0));
+    long before = served(crowd);
+    model.pass(100);
+    assertEquals(model.capacity * 100L, served(crowd) - before);
+  }
 }

@@ -197,4 +197,24 @@ class EngineBatchTest {
   void anIdThatWasNeverGivenNamesNoFamily() {
     for (long id : List.of(-1L, 3L, 7L, 1L << 32)) assertNull(Family.of(id));
   }
+
+  @Test
+  void aLargeBufferIsKeptOnlyWhileManyChangesUseIt() {
+    EngineBatch batch = new EngineBatch();
+    batch.expect(13 << 20);
+    byte[] large = batch.buffer();
+    for (int valueBytes : List.of(500, 1)) {
+      for (int i = 0; i < 10_000; i++) batch.put(Family.WRITE, new byte[1], new byte[valueBytes]);
+      batch.clear();
+      assertEquals(valueBytes == 500, batch.buffer() == large);
+    }
+  }
+
+  @Test
+  void aBatchWithMoreChangesThanTheSortCanNumberKeepsItsOrder() {
+    EngineBatch batch = new EngineBatch().delete(Family.WRITE, new byte[]{2});
+    byte[] lower = {1};
+    for (int i = 0; i < FamilyChanges.CHANGES_MAX; i++) batch.delete(Family.WRITE, lower);
+    assertSame(batch, batch.sorted());
+  }
 }

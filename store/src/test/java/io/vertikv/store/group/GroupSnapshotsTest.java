@@ -8,15 +8,20 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.raft.membership.Membership;
+import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.message.InstallSnapshot;
 import io.vertikv.raft.quorum.PeerSet;
+import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.FailingEngine;
+import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.TableFormat;
 import io.vertikv.store.group.GroupCluster.Store;
 import io.vertikv.store.group.GroupSnapshots.Tally;
 import io.vertikv.store.region.Region;
+import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.store.snapshot.SnapshotArrival;
 import io.vertikv.store.snapshot.SnapshotManifest;
@@ -227,5 +232,41 @@ class GroupSnapshotsTest {
     behind.snapshots.forget(GROUP);
     cluster.runSeconds(1);
     assertEquals(List.of(), behind.disk.names());
+  }
+
+  private void addLearner() {
+    assertInstanceOf(ProposeOutcome.Proposed.class,
+        leader.group.proposeMembership(List.of(new PeerChange.AddLearner(4)), leader.group.addresses().with(4, 4)));
+    cluster.write(1);
+  }
+
+  /** Only a new replica whose range contains the snapshot's may leave out the erasure. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anEmptyReplicaErasesWhatLiesOutsideOfItsKnownRange(boolean knowsARange) {
+    Store empty = cluster.store(4);
+    Region narrow = new Region(GROUP, KeyRange.prefix(new byte[]{'a'}), new RegionEpoch(0, 0), GroupCluster.FOUNDERS);
+    empty.group.awaitSnapshot();
+    if (knowsARange) empty.snapshots.confine(_ -> narrow);
+    empty.engine.write(new EngineBatch().put(Family.WRITE, new byte[]{'z'}, new byte[1]));
+    addLearner();
+    leader.group.peerEmpty(4);
+    cluster.until(() -> empty.group.appliedIndex() == leader.group.appliedIndex());
+    assertEquals(leader.rows(), empty.rows());
+  }
+
+  @Test
+  void anEmptyReplicaThatWantsASnapshotWhichIsGoneStaysEmpty() {
+    Store empty = cluster.store(4);
+    empty.snapshots.confine(_ -> new Region(GROUP, KeyRange.ALL, GroupCluster.EPOCH, GroupCluster.FOUNDERS));
+    empty.group.awaitSnapshot();
+    empty.connected = false;
+    addLearner();
+    empty.group.step(1,
+        new InstallSnapshot(1, leader.group.term(), GroupSnapshots.mark(leader.describe(leader.engine))));
+    empty.group.pump();
+    cluster.until(() -> empty.snapshots.tally(GROUP).failed() == 1);
+    assertTrue(empty.group.isEmpty());
+    assertFalse(empty.suspended);
   }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.store.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
@@ -108,6 +109,16 @@ class LogCompactorTest {
       workers.getFirst().run();
       compactor.check();
       assertEquals(2, workers.size());
+    }
+  }
+
+  @Test
+  void anExhaustedDiskCausesNoFlushForALogThatIsSmall() {
+    try (MemoryEngine engine = new MemoryEngine()) {
+      engine.write(new EngineBatch().put(Family.META, KEY, VALUE));
+      new LogCompactor(engine, Runnable::run, log, () -> new LogBounds(100, 1 << 20, 1000, 0, true), () -> true)
+          .check();
+      assertNull(engine.get(Family.META, KEY, ReadTier.FLUSHED));
     }
   }
 }

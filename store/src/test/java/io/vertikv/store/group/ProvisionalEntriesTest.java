@@ -343,6 +343,22 @@ class ProvisionalEntriesTest {
         sent::toString);
   }
 
+  @Test
+  void aLeaderThatIsDeposedInTheTurnOfThatCommitBeginsNoRead() {
+    leadUpToAProvisionalEntry();
+    step(new ReadIndexRequest(2, 1, 1));
+    group.releaseLog();
+    group.propose(payload("b"));
+    group.pump();
+    work();
+    group.step(2, new AppendAccepted(2, 1, 3, 0));
+    sent.clear();
+    step(new Heartbeat(2, 2, 0, 0, 0));
+    work();
+    assertEquals(3, group.commitIndex());
+    assertTrue(sent.stream().noneMatch(ReadIndexRequest.class::isInstance), sent::toString);
+  }
+
   private final class Wire implements Transport {
     @Override
     public void send(long store, GroupMessage message) { if (store == 2) sent.add(message.message()); }

@@ -34,6 +34,7 @@ import io.vertikv.raft.ready.SnapshotNeed;
 import io.vertikv.raft.ready.SoftState;
 import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
@@ -51,6 +52,8 @@ import io.vertikv.store.raftlog.writer.LogSink;
 import io.vertikv.store.raftlog.writer.LogWriter;
 import io.vertikv.store.raftlog.writer.LogWriterConfig;
 import io.vertikv.store.raftlog.writer.SyncMode;
+import io.vertikv.store.region.Region;
+import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.RequestDispatcher;
 import io.vertikv.store.rpc.Transport;
@@ -90,7 +93,9 @@ class RaftGroupTest {
 
   RaftGroupTest() throws IOException {}
 
-  private void open(Membership founders) {
+  private void open(Membership founders) { open(GROUP, founders); }
+
+  private void open(long id, Membership founders) {
     LogWriter writer = LogWriter.start(lanes, log, LogWriterConfig.defaults(SyncMode.ALWAYS), loop::nanoTime,
         nanos -> {}, RaftGroupTest::fail);
     ApplyWorker apply = new ApplyWorker(lanes, engine, WriteBehind.NONE, RaftGroupTest::fail);
@@ -106,8 +111,8 @@ class RaftGroupTest {
     PeerAddresses homes = PeerAddresses.NONE;
     for (int i = 0; i < founders.voters().size(); i++)
       homes = homes.with(founders.voters().at(i), 10 + founders.voters().at(i));
-    group = new RaftGroup(host, new RaftGroup.Identity(GROUP, 1, founders, homes),
-        new RaftGroup.Machine(machine, machine, snapshots, 0), log.group(GROUP), new SplittableRandom(2));
+    group = new RaftGroup(host, new RaftGroup.Identity(id, 1, founders, homes),
+        new RaftGroup.Machine(machine, machine, snapshots, 0), log.group(id), new SplittableRandom(2));
     group.start();
   }
 
@@ -876,5 +881,58 @@ class RaftGroupTest {
     group.tick();
     assertEquals(ProgressState.PROBING, group.status().peers().getLast().state());
     assertFalse(group.missesAPeer());
+  }
+
+  @Test
+  void aLoopThatIsNotHomeDropsAStoreHeartbeatAndGoesOnWithTheBatch() {
+    open(THREE);
+    LoopGroups groups = new LoopGroups(loop, new RequestDispatcher(), (_, _) -> null, stores);
+    groups.add(group);
+    groups.received(12, List.of(new GroupMessage(StoreHeartbeats.GROUP, 1, new Heartbeat(2, 9, 0, 0, 6)),
+        new GroupMessage(GROUP, 1, new Heartbeat(2, 3, 0, 0, 6))));
+    assertEquals(3, group.term());
+  }
+
+  /** The stores that the groups ask for their peers once they campaign. None answers. */
+  private List<Long> askedForPeers(List<RaftGroup> groups) {
+    List<Long> asked = new ArrayList<>();
+    Transport silent = new Transport() {
+      @Override
+      public void send(long store, GroupMessage message) {}
+
+      @Override
+      public void request(long store, byte[] payload, long deadlineNanos, ReplyTarget reply) { asked.add(store); }
+
+      @Override
+      public void flush() {}
+    };
+    Region region = new Region(GROUP, KeyRange.ALL, new RegionEpoch(1, 1), THREE);
+    NewPeers peers = new NewPeers(new NewPeers.Environment(loop, silent, null), _ -> region, null);
+    for (int i = 0; i < 60; i++) {
+      loop.advance(100);
+      groups.forEach(RaftGroup::tick);
+    }
+    peers.tick(groups, _ -> true);
+    return asked;
+  }
+
+  @Test
+  void aCandidateAsksForNoVoterWhoseJoiningIsNotCommitted() {
+    open(THREE);
+    MembershipPayload four = new MembershipPayload(Membership.of(PeerSet.of(1, 2, 3, 4)),
+        group.addresses().with(4, 14).attachment());
+    step(12, new AppendRequest(2, 1, LogMark.ZERO, List.of(new LogEntry(1, 1, EntryKind.MEMBERSHIP, four)), 0, 5));
+    disk();
+    assertEquals(List.of(12L, 13L), askedForPeers(List.of(group)));
+  }
+
+  @Test
+  void theRequestsForPeersThatWaitForAnAnswerAreBounded() {
+    List<RaftGroup> groups = new ArrayList<>();
+    for (long id = 1; id <= 5; id++) {
+      open(id, Membership.of(PeerSet.of(LongStream.rangeClosed(1, 64).toArray())));
+      groups.add(group);
+    }
+    assertEquals(256, askedForPeers(groups).size());
   }
 }

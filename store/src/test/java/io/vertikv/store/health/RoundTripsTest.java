@@ -40,6 +40,7 @@ class RoundTripsTest {
   @Test
   void tablesDifferByTheirStoresAndByTheirTimes() {
     RoundTrips trips = RoundTrips.of(new TreeMap<>(Map.of(2L, 100)), Integer::intValue);
+    assertNotEquals(trips, null);
     assertNotEquals(trips, RoundTrips.of(new TreeMap<>(Map.of(3L, 100)), Integer::intValue));
     assertNotEquals(trips, RoundTrips.of(new TreeMap<>(Map.of(2L, 101)), Integer::intValue));
   }

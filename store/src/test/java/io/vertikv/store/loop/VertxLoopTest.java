@@ -2,12 +2,15 @@ package io.vertikv.store.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.vertikv.store.group.HandLoop;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.junit5.VertxExtension;
@@ -120,5 +123,23 @@ class VertxLoopTest {
   void wantsAnEventLoop(Vertx vertx) {
     assertThrows(IllegalArgumentException.class,
         () -> VertxLoop.of(((VertxInternal) vertx).createWorkerContext()));
+  }
+
+  @Test
+  void timersThatFailInARowAreLoggedOnce() throws InterruptedException {
+    assertEquals(List.of("again"), logged(then -> {
+      for (int i = 0; i < 2; i++) loop.schedule(0, () -> {
+        throw new IllegalStateException("again");
+      });
+      loop.schedule(0, then);
+    }));
+  }
+
+  @Test
+  void loopsAreEqualIfTheyShareAThread(Vertx vertx) {
+    Context context = ((VertxInternal) vertx).createEventLoopContext();
+    assertEquals(VertxLoop.of(context), VertxLoop.of(context));
+    assertNotEquals(VertxLoop.of(context), loop);
+    assertNotEquals(loop, new HandLoop());
   }
 }

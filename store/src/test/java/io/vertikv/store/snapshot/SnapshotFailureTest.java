@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -354,5 +355,14 @@ class SnapshotFailureTest {
     SnapshotPair quick = new SnapshotPair(SnapshotConfig.of(0, 1, 0), from, fromDisk, to, toDisk);
     assertInstanceOf(RestoreOutcome.Restored.class, quick.restore(quick.sendWell()));
     assertEquals(Regions.content(from, true), Regions.content(to, true));
+  }
+
+  @Test
+  void theOldestOfManyFinishedTransfersIsForgotten() {
+    List<TransferId> transfers = LongStream.rangeClosed(1, 65)
+        .mapToObj(region -> new TransferId(new SnapshotId(region, POINT.id().last()), 0)).toList();
+    transfers.forEach(pair.receiver::finished);
+    assertEquals(new SnapshotAnswer.Unknown(), ask(new SnapshotRequest.Finish(transfers.get(0))));
+    assertEquals(new SnapshotAnswer.Complete(), ask(new SnapshotRequest.Finish(transfers.get(1))));
   }
 }

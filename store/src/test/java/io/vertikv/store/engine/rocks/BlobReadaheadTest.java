@@ -1,15 +1,22 @@
 package io.vertikv.store.engine.rocks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Family;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactionOptions;
 import org.rocksdb.RocksDBException;
 
 class BlobReadaheadTest {
@@ -63,5 +70,52 @@ class BlobReadaheadTest {
       assertEquals(2, runs.size());
       for (BlobReadahead.Run run : runs) assertEquals(104 * BYTES, run.end() - run.start(), 2 * BYTES);
     }
+  }
+
+  @Test
+  void nothingIsReadBeyondTheEndOfABlobFile() throws RocksDBException, IOException {
+    try (BareDatabase bare = new BareDatabase(folder, CONFIG, false)) {
+      for (int row = 0; row < 300; row++) bare.put(Family.WRITE, row, BYTES);
+      bare.parts.flush();
+      long file = bare.parts.readahead.window(KeyRange.ALL).runs().getFirst().file();
+      try (RandomAccessFile cut = new RandomAccessFile(BlobFolder.path(folder, file).toFile(), "rw")) {
+        cut.setLength(100 * BYTES);
+      }
+      assertEquals(99 * BYTES, bare.parts.readahead.window(KeyRange.ALL).runs().getFirst().end(), BYTES);
+    }
+  }
+
+  /** The last level is searched first. */
+  @Test
+  void valuesFarBeforeThoseOfALowerLevelAreAnotherRead() throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(folder, CONFIG, false);
+        CompactionOptions small = new CompactionOptions().setOutputFileSizeLimit(1)) {
+      ColumnFamilyHandle family = bare.parts.handle(Family.WRITE);
+      TableCatalog catalog = bare.parts.catalogs.get(Family.WRITE);
+      for (int row = 0; row < 1_000; row++) bare.put(Family.WRITE, row, BYTES);
+      bare.parts.flush();
+      for (int level : List.of(LiveTable.LAST_LEVEL - 1, LiveTable.LAST_LEVEL)) {
+        String last = catalog.current().meeting(KeyRange.ALL).getLast().fileName();
+        bare.parts.db.compactFiles(small, family, List.of(last), level, 0, null);
+      }
+      assertEquals(2, bare.parts.readahead.window(KeyRange.ALL).runs().size());
+    }
+  }
+
+  @Test
+  void aTableFarOlderThanAllBlobFilesIsNotRead() throws IOException, RocksDBException {
+    Files.createFile(BlobFolder.path(folder, 1_000));
+    assertSame(BlobSample.NONE, BlobSampler.of(folder.resolve("000001.sst"), null, new BlobFolder(folder)));
+  }
+
+  @Test
+  @Tag("slow")
+  void theSizesOfBlobFilesAreRememberedUpToALimit() throws IOException {
+    BlobFolder blobs = new BlobFolder(folder);
+    assertEquals(0, blobs.size(0));
+    Files.write(BlobFolder.path(folder, 0), new byte[7]);
+    assertEquals(0, blobs.size(0));
+    for (int file = 1; file <= 1 << 17; file++) assertEquals(0, blobs.size(file));
+    assertEquals(7, blobs.size(0));
   }
 }

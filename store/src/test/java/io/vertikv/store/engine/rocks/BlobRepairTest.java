@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -248,6 +249,50 @@ class BlobRepairTest {
       assertFalse(repair.mayCollect());
       repair.look(_ -> {});
       assertTrue(repair.mayCollect());
+    }
+  }
+
+  /** The file grows by a hole, which takes no space. */
+  @Test
+  void theCheckOfLargeFilesIsSpreadOverLooksAndNothingIsRepairedBeforeItsEnd() throws IOException, RocksDBException {
+    damage(0);
+    try (BareDatabase bare = new BareDatabase(folder, CONFIG, false)) {
+      bare.put(Family.WRITE, ROWS, BYTES);
+      bare.parts.flush();
+      try (RandomAccessFile file = new RandomAccessFile(blobs.toFile(), "rw")) {
+        file.setLength(128 * MIB);
+      }
+      for (int row = 0; row < ROWS; row++) bare.put(Family.WRITE, row, 1);
+      List<KeyRange> compacted = new ArrayList<>();
+      BlobRepair repair = bare.parts.blobRepair;
+      repair.suspect();
+      repair.look(compacted::add);
+      assertEquals(List.of(), compacted);
+      assertFalse(repair.mayCollect());
+      repair.look(compacted::add);
+      assertEquals(List.of(KeyRange.ALL), compacted);
+      assertTrue(repair.mayCollect());
+    }
+  }
+
+  @Test
+  void aFailingDiskIsNotTakenForADamagedValue() throws IOException, RocksDBException {
+    damage(0);
+    try (BareDatabase bare = new BareDatabase(folder, CONFIG, false)) {
+      FaultyRocks db = new FaultyRocks(bare.parts.db);
+      db.failure = FaultyRocks.IO;
+      BlobRepair repair = new BlobRepair(db, bare.parts.handle(Family.WRITE), folder, bare.parts.blobFiles);
+      repair.suspect();
+      assertSame(FaultyRocks.IO, assertThrows(RocksDBException.class, () -> repair.look(_ -> {})));
+    }
+  }
+
+  @Test
+  void aSuspicionEndsAtOnceWithoutBlobFiles() throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(snapshots, CONFIG, false)) {
+      bare.parts.blobRepair.suspect();
+      bare.parts.blobRepair.look(_ -> {});
+      assertTrue(bare.parts.blobRepair.mayCollect());
     }
   }
 }

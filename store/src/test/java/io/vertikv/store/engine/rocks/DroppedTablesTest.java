@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -276,5 +277,50 @@ class DroppedTablesTest {
     delete(0, 1);
     giveBackForLong();
     assertNotNull(bare.parts.reads.get(Family.META, key(0), ReadTier.FLUSHED));
+  }
+
+  @Test
+  void aDeadTableGoesFromBelowDeletionsThatReachBeyondIt() throws RocksDBException {
+    put(0, 10);
+    flushTo(LAST_LEVEL, ONE_TABLE);
+    delete(5, 20);
+    put(20, 21);
+    flushTo(LAST_LEVEL - 1, ONE_TABLE);
+    delete(0, 5);
+    assertTrue(dropDead());
+    assertEquals(List.of(), tables().level(LAST_LEVEL));
+    assertEquals(List.of(20), rows());
+  }
+
+  @Test
+  void aCompactionForAReaderIsChargedWithAllOfTheBaseLevelAndOnlyItsOwnPartBelow() throws RocksDBException {
+    put(0, ROWS);
+    flushTo(LAST_LEVEL, SMALL_TABLE_BYTES);
+    delete(0, 10);
+    flushTo(LAST_LEVEL - 1, ONE_TABLE);
+    assertEquals(LAST_LEVEL - 1, bare.parts.catalogs.get(Family.WRITE).current().baseLevel());
+    RocksTombstones found = bare.parts.tombstones.get(Family.WRITE);
+    found.met(new RocksTombstones.Obstacle(range(0, ROWS), true));
+    assertEquals(Optional.of(range(0, 10)), found.inTheWay(4 * SMALL_TABLE_BYTES));
+  }
+
+  @Test
+  @Tag("slow")
+  void aTableThatMeetsTooMuchIsNotCutIfItIsSmallAndOnlyOnceIfItHasOneLargeEntry() throws RocksDBException {
+    int count = 700;
+    for (int row = 0; row < count; row++) bare.put(Family.WRITE, row, 100_000);
+    flushTo(LAST_LEVEL, 4 << 20);
+    delete(0, 1);
+    delete(count - 1, count);
+    flushTo(LAST_LEVEL - 1, ONE_TABLE);
+    RocksTuning tuning = new RocksTuning(db, family, bare.options.config(), bare.options.blobs(), _ -> {}, () -> true);
+    RocksReclaimer reclaimer = new RocksReclaimer(db, bare.parts.families, List.copyOf(bare.parts.catalogs.values()),
+        tuning, () -> 100 << 20, Map.of());
+    reclaimer.pick(true);
+    assertEquals(ReclaimOutcome.NO_ROOM, reclaimer.step());
+    bare.put(Family.WRITE, count - 1, 1 << 20);
+    flushTo(LAST_LEVEL - 1, ONE_TABLE);
+    assertEquals(ReclaimOutcome.SOME, reclaimer.step());
+    assertEquals(ReclaimOutcome.NO_ROOM, reclaimer.step());
   }
 }

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.HealthListener;
 import io.vertikv.store.engine.ReadTier;
@@ -112,6 +114,16 @@ class LargeBatchTest {
       int overhead = 7;
       batch.put(Family.META, new byte[1], new byte[batch.buffer().length - batch.sizeBytes() - overhead - unused]);
       assertEquals(batch.sizeBytes(), batch.serialized().length);
+    }
+  }
+
+  @Test
+  void aLargeBatchThatRocksDbRefusesIsNotTakenForWritten(@TempDir Path other) {
+    try (RocksEngine refusing = RocksEngine.open(other, RocksConfig.defaults(64 << 20))) {
+      EngineBatch batch = new EngineBatch();
+      int firstTag = batch.sizeBytes();
+      batch.put(Family.WRITE, new byte[1], new byte[DirectWrite.BYTES_MIN]).buffer()[firstTag] = 0x7E;
+      assertThrows(EngineFailure.class, () -> refusing.write(batch));
     }
   }
 }

@@ -140,6 +140,9 @@ class ManifestMarkTest {
       writeToAllFamilies(engine);
       engine.flush();
       assertTrue(ManifestMark.of(manifest()).isEmpty());
+      writeToAllFamilies(engine);
+      engine.flush();
+      assertTrue(ManifestMark.of(manifest()).isEmpty());
       Files.delete(obstacle);
       writeToAllFamilies(engine);
       engine.flush();

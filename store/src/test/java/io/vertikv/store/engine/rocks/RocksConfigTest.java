@@ -4,11 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.engine.Family;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.TableProperties;
 
 class RocksConfigTest {
   private static final long MIB = 1 << 20;
@@ -63,5 +68,21 @@ class RocksConfigTest {
   private static void assertRefused(String field, Runnable attempt) {
     String message = assertThrows(IllegalArgumentException.class, attempt::run).getMessage();
     assertTrue(message.startsWith(field + " = "), message);
+  }
+
+  @Test
+  void tablesHaveFiltersOnlyIfBitsAreGivenForThem(@TempDir Path folder) throws RocksDBException {
+    for (int bits : List.of(0, 10)) {
+      RocksConfig config = new RocksConfig(8 << 20, 1 << 20, 256 << 10, 4096, bits, 1 << 20, 2, 100);
+      try (BareDatabase bare = new BareDatabase(folder.resolve("bits" + bits), config, false)) {
+        for (Family family : Family.values()) bare.put(family, 1, 10);
+        bare.parts.flush();
+        long filterBytes = 0;
+        for (ColumnFamilyHandle family : bare.parts.families)
+          for (TableProperties table : bare.parts.db.getPropertiesOfAllTables(family).values())
+            filterBytes += table.getFilterSize();
+        assertEquals(bits > 0, filterBytes > 0);
+      }
+    }
   }
 }

@@ -2,16 +2,21 @@ package io.vertikv.store.engine.rocks;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.HealthListener;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.ReclaimOutcome;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -205,6 +210,88 @@ class RocksReclaimerTest {
       giveBackAll(engine);
       assertTrue(bytes(engine) < before / 2, before + " bytes became " + bytes(engine));
       expectModel(engine);
+    }
+  }
+
+  /** Nine tenths of the only blob file are garbage. */
+  private BareDatabase withBlobGarbage() throws RocksDBException {
+    BareDatabase bare = new BareDatabase(folder, BlobConfigs.of(RocksConfig.defaults(64 << 20)), false);
+    for (int row = 0; row < 1_000; row++) bare.put(Family.WRITE, row, VALUE_BYTES);
+    bare.parts.flush();
+    for (int row = 100; row < 1_000; row++) bare.put(Family.WRITE, row, 1);
+    bare.parts.compact(Family.WRITE, KeyRange.ALL);
+    return bare;
+  }
+
+  private static RocksReclaimer picking(BareDatabase bare, RocksDB tuned, boolean mayCollect,
+      Map<String, Family> damagedAtTop) throws RocksDBException {
+    RocksTuning tuning = new RocksTuning(tuned, bare.parts.handle(Family.WRITE), bare.options.config(), true, _ -> {},
+        () -> mayCollect);
+    RocksReclaimer reclaimer = new RocksReclaimer(bare.parts.db, bare.parts.families,
+        List.copyOf(bare.parts.catalogs.values()), tuning, () -> 100 << 20, damagedAtTop);
+    reclaimer.pick(true);
+    return reclaimer;
+  }
+
+  @Test
+  void blobFilesAreNotCollectedWhileAFileIsKnownToBeDamaged() throws RocksDBException {
+    try (BareDatabase bare = withBlobGarbage()) {
+      RocksDB db = bare.parts.db;
+      assertEquals(ReclaimOutcome.NOTHING, picking(bare, db, false, Map.of()).step());
+      assertEquals(ReclaimOutcome.NOTHING, picking(bare, db, true, Map.of("000001.sst", Family.WRITE)).step());
+      assertEquals(ReclaimOutcome.SOME, picking(bare, db, true, Map.of()).step());
+    }
+  }
+
+  @Test
+  void blobFilesAreNotCollectedWhileATableCannotBeRead() throws RocksDBException, IOException {
+    try (BareDatabase bare = withBlobGarbage()) {
+      Path table = folder.resolve(LiveTables.of(bare.parts.db, bare.parts.handle(Family.WRITE)).getFirst().name());
+      Files.write(table, new byte[(int) Files.size(table)]);
+      assertEquals(ReclaimOutcome.NOTHING, picking(bare, bare.parts.db, true, Map.of()).step());
+    }
+  }
+
+  /** The compaction copies nothing, because the options of the collection never reach RocksDB. */
+  @Test
+  void aCollectionThatFreesNothingRestsBeforeItIsTriedAgain() throws RocksDBException {
+    try (BareDatabase bare = withBlobGarbage()) {
+      FaultyRocks deaf = new FaultyRocks(bare.parts.db);
+      deaf.failure = FaultyRocks.NO_SPACE;
+      RocksReclaimer reclaimer = picking(bare, deaf, true, Map.of());
+      assertEquals(ReclaimOutcome.SOME, reclaimer.step());
+      for (int look = 0; look < 30; look++) assertEquals(ReclaimOutcome.NOTHING, reclaimer.step());
+      assertEquals(ReclaimOutcome.SOME, reclaimer.step());
+    }
+  }
+
+  /** While no step fits, the flush before a step is left out at nine looks of ten. */
+  @Test
+  void theLastLookFlushesTheBatchWhoseDeletionsLetATableGo() {
+    try (RocksEngine engine = RocksEngine.open(folder, SMALL, HealthListener.DEAF, () -> 0)) {
+      put(engine, 1);
+      engine.compact(Family.WRITE, KeyRange.ALL);
+      put(engine, 9);
+      engine.flush();
+      engine.awaitCompactions();
+      for (int look = 1; look < 10; look++) assertEquals(ReclaimOutcome.NO_ROOM, engine.giveBack());
+      engine.write(new EngineBatch().delete(Family.WRITE, key(1)).put(Family.META, key(2), key(2)));
+      assertEquals(ReclaimOutcome.SOME, engine.giveBack());
+      assertArrayEquals(key(2), engine.get(Family.META, key(2), ReadTier.FLUSHED));
+    }
+  }
+
+  @Test
+  void aStepThatMeetsDamageIsNotTakenForOneWithoutRoom() throws IOException {
+    try (RocksEngine engine = RocksEngine.open(folder, SMALL)) {
+      for (int i = 0; i < 20; i++) put(engine, i);
+      engine.flush();
+      engine.awaitCompactions();
+      try (RandomAccessFile table = new RandomAccessFile(
+          folder.resolve(engine.tables(Family.WRITE).getFirst().name()).toFile(), "rw")) {
+        table.write(new byte[64]);
+      }
+      assertEquals(EngineFailure.Kind.CORRUPTION, assertThrows(EngineFailure.class, engine::giveBack).kind());
     }
   }
 }

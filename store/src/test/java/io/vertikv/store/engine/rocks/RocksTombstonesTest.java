@@ -10,10 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineCursor;
+import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineSnapshot;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -144,6 +147,61 @@ class RocksTombstonesTest {
         assertEquals(freeBytes > 1_000, found.inTheWay(freeBytes).isPresent());
         assertEquals(freeBytes > 1_000, found.range(freeBytes).isPresent());
       }
+    }
+  }
+
+  @Test
+  void fewDeletionsOfLargeValuesAreWorthAFlush() throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(folder, RocksConfig.defaults(64 << 20), false)) {
+      bare.put(Family.WRITE, 0, 100_000);
+      bare.parts.flush();
+      RocksTombstones found = bare.parts.tombstones.get(Family.WRITE);
+      for (int deletions : List.of(100, 200)) {
+        for (int row = deletions - 100; row < deletions; row++)
+          bare.parts.db.delete(bare.parts.handle(Family.WRITE), bare.options.write(), key(row));
+        assertFalse(found.isCalm());
+        assertEquals(deletions == 200, found.wantsFlush());
+      }
+    }
+  }
+
+  @Test
+  void aDeletedRangeIsClearedOnlyIfItsNeighboursFitOnTheDiskAndItIsStillEmpty() throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(folder, RocksConfig.defaults(256 << 20), false)) {
+      for (int row = 0; row < 200; row++) bare.put(Family.WRITE, row, 100_000);
+      bare.parts.flush();
+      KeyRange range = RandomRows.range(0, 180);
+      bare.parts.db.deleteRange(bare.parts.handle(Family.WRITE), bare.options.write(), range.start(), range.end());
+      RocksTombstones found = bare.parts.tombstones.get(Family.WRITE);
+      RocksSizes sizes = bare.parts.sizes(Family.WRITE);
+      assertFalse(found.isWorthClearing(range, sizes, () -> 1 << 20));
+      assertTrue(found.isWorthClearing(range, sizes, () -> 8 << 20));
+      bare.put(Family.WRITE, 90, 1);
+      assertFalse(found.isWorthClearing(range, sizes, () -> 8 << 20));
+    }
+  }
+
+  /** An export has nobody to report to. */
+  @Test
+  void aScanGivesUpAmongDeletionsLikeOtherReads() throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(folder, RocksConfig.defaults(64 << 20), false);
+        RocksReads scan = RocksReads.ofScan(bare.parts.db, bare.parts.families, null)) {
+      for (int row = 0; row < 2 * RocksReads.SKIPPED_MAX; row++)
+        bare.parts.db.delete(bare.parts.handle(Family.WRITE), bare.options.write(), key(row));
+      try (EngineCursor cursor = scan.cursor(Family.WRITE, KeyRange.ALL, ReadTier.DISK_BOUNDED, new Gate("test"))) {
+        assertSame(NotInMemory.TOMBSTONES, assertThrows(NotInMemory.class, cursor::next));
+      }
+    }
+  }
+
+  @Test
+  void aCompactionThatMeetsDamageFailsTheEngine() throws IOException {
+    try (RocksEngine engine = afterAGreatDeletion()) {
+      try (RandomAccessFile table = new RandomAccessFile(
+          folder.resolve(engine.tables(Family.WRITE).getFirst().name()).toFile(), "rw")) {
+        table.write(new byte[64]);
+      }
+      assertEquals(EngineFailure.Kind.CORRUPTION, assertThrows(EngineFailure.class, () -> looks(engine)).kind());
     }
   }
 }

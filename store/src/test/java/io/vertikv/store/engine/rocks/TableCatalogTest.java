@@ -3,6 +3,7 @@ package io.vertikv.store.engine.rocks;
 import static io.vertikv.store.engine.rocks.RandomRows.put;
 import static io.vertikv.store.engine.rocks.RandomRows.range;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
@@ -13,10 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.RocksDBException;
 
 class TableCatalogTest {
   private static final RocksConfig SMALL_TABLES = new RocksConfig(8 << 20, 2 << 20, 1 << 20, 4096, 10,
@@ -80,5 +83,22 @@ class TableCatalogTest {
     IntStream.range(0, 1000).mapToObj(from -> range(from, from + 1 + random.nextInt(90)))
         .forEach(range -> assertEquals(tables.stream().filter(table -> table.range().overlaps(range)).toList(),
             list.meeting(range)));
+  }
+
+  @Test
+  @Tag("slow")
+  void estimatesUseTheOldListForASecondAfterManyEntriesWereSampled(@TempDir Path other) throws RocksDBException {
+    try (BareDatabase large = new BareDatabase(other, BlobConfigs.of(RocksConfig.defaults(256 << 20)), false)) {
+      large.put(Family.WRITE, 0, 1_000);
+      for (int row = 1; row <= 200_000; row++) large.put(Family.WRITE, row, 0);
+      large.parts.flush();
+      TableCatalog listed = large.parts.catalogs.get(Family.WRITE);
+      TableList before = listed.current();
+      large.put(Family.WRITE, 0, 0);
+      large.parts.flush();
+      assertSame(before, listed.recent());
+      listed.secondPassed();
+      assertEquals(before.all().size() + 1, listed.recent().all().size());
+    }
   }
 }

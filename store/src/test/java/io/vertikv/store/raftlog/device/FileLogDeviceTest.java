@@ -14,6 +14,7 @@ import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.RandomOperations;
 import io.vertikv.store.raftlog.SegmentedLog;
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -222,6 +223,31 @@ class FileLogDeviceTest {
   private long files(String suffix) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files.filter(file -> file.toString().endsWith(suffix)).count();
+    }
+  }
+
+  @Test
+  void aSpareThatHasGoneIsMadeAnew() throws IOException {
+    try (LogDevice device = open()) {
+      device.create(1, 4096).close();
+      device.delete(1);
+      Files.delete(folder.resolve("0000000000000001.spare"));
+      try (LogFile file = device.create(2, 4096)) {
+        assertEquals(4096, file.capacity());
+      }
+    }
+  }
+
+  /** An interrupted thread's first write fails. */
+  @Test
+  void aSegmentThatCannotBeFilledIsDeletedAndOnlyALackOfRoomIsReportedAsThat() throws IOException {
+    try (LogDevice device = FileLogDevice.open(folder, Long.MIN_VALUE)) {
+      Thread.currentThread().interrupt();
+      assertThrows(ClosedByInterruptException.class, () -> device.create(1, 4096));
+      assertThrows(LogDevice.NoSpace.class, () -> device.create(1, 1L << 60));
+      assertEquals(List.of(), device.list());
+    } finally {
+      Thread.interrupted();
     }
   }
 }

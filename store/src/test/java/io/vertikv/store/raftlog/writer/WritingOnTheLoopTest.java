@@ -14,10 +14,12 @@ import io.vertikv.store.raftlog.LogPoisoned;
 import io.vertikv.store.raftlog.Logs;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.SegmentedLog;
+import io.vertikv.store.raftlog.WriteOutcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 class WritingOnTheLoopTest {
@@ -186,5 +188,36 @@ class WritingOnTheLoopTest {
     assertFalse(lanes.hasWork("log-writer"));
     writer.whenSynced(loop, _ -> {});
     assertTrue(lanes.hasWork("log-writer"));
+  }
+
+  @Test
+  void theLaneDoesNotSleepOnAnAppendASyncOrAClose() throws IOException {
+    start(SyncMode.ALWAYS);
+    List<Runnable> causes = List.of(() -> writer.append(append(1, 1, 1, "x"), loop, _ -> {}),
+        () -> writer.whenSynced(loop, _ -> {}), writer::close);
+    for (Runnable cause : causes) {
+      lanes.run("log-writer");
+      assertFalse(lanes.hasWork("log-writer"));
+      cause.run();
+      assertTrue(lanes.hasWork("log-writer"));
+    }
+  }
+
+  @Test
+  void aCompactionThatFindsRoomAtItsSecondAttemptLeavesNothingToWaitFor() throws IOException {
+    SegmentedLog log = SegmentedLog.open(device, Logs.SMALL);
+    Logs.writeEach(log, append(1, 1, 1, "x"));
+    device.spaceBytes(0);
+    long removed = 2;
+    while (log.write(List.of(new LogOperation.Remove(removed))) == WriteOutcome.WRITTEN) removed++;
+    writer = LogWriter.start(lanes, log, LogWriterConfig.defaults(SyncMode.ALWAYS), () -> {
+      if (writer != null && writer.spaceLow()) device.spaceBytes(Long.MAX_VALUE);
+      return 0;
+    }, _ -> {}, Assertions::fail);
+    writer.append(new LogOperation.Compact(1, 1), loop, operation -> acknowledged.add(operation.group()));
+    lanes.run("log-writer");
+    loop.run();
+    assertEquals(List.of(1L), acknowledged);
+    assertEquals(0, writer.queueBytes());
   }
 }

@@ -135,4 +135,11 @@ class HandshakeCodecTest {
   private static WireReader reader(ByteBuf bytes) {
     return new WireReader().over(bytes, 0, bytes.readableBytes());
   }
+
+  @Test
+  void aVersionThatIsNotToldTakesNoBytes() {
+    ByteBuf bytes = Unpooled.buffer();
+    HandshakeCodec.write(bytes, new Hello(1, STORE, 3, 4, NodeVersion.UNTOLD, Optional.empty()));
+    assertEquals(HandshakeCodec.HELLO_BYTES + HandshakeCodec.versionBytes(NodeVersion.UNTOLD), bytes.readableBytes());
+  }
 }

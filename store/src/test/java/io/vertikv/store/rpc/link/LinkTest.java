@@ -627,4 +627,43 @@ class LinkTest {
     send(1);
     if (tasks > 1) transport().loop().execute(() -> sendInChain(tasks - 1));
   }
+
+  @Test
+  void aFlushThatWaitsForTheEndOfTheTurnCostsNoMessageItsRoom() {
+    one.connectTo(two);
+    transport().loop().execute(() -> {
+      for (int i = 0; i < 2; i++) {
+        transport().send(2, append(0, 5000));
+        transport().flush();
+      }
+    });
+    time.run(5);
+    assertEquals(List.of(0L, 0L), groups(two, 0));
+  }
+
+  @Test
+  void readingPausesOnceForWhatTwoLoopsAreHandedAndThenGoesOn() {
+    MemoryStore three = new MemoryStore(time, net, MemoryStore.identity(3), CONFIG, 3);
+    one.connectTo(three);
+    transport().send(3, append(1, 5000));
+    transport().send(3, append(2, 100));
+    transport().flush();
+    time.run(5);
+    assertEquals(1, three.exchange.counters().readingPaused.sum());
+    transport().send(3, wakeUp(2));
+    transport().flush();
+    time.run(300);
+    assertEquals(List.of(1L), groups(three, 1));
+    assertEquals(List.of(2L, 2L), groups(three, 2));
+    three.stop();
+  }
+
+  @Test
+  void aQueueThatWasNotFlushedTakesNoEntriesBeyondItsLimit() {
+    one.connectTo(two);
+    for (int i = 0; i < 2; i++) transport().send(2, append(0, 5000));
+    transport().flush();
+    time.run(5);
+    assertEquals(List.of(0L), groups(two, 0));
+  }
 }

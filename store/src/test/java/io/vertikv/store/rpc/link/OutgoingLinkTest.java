@@ -236,4 +236,17 @@ class OutgoingLinkTest {
     unstarted.connectTo(Map.of(2L, ADDRESS));
     assertEquals(1, attempts.size(), "only that of the started transport");
   }
+
+  @Test
+  void aConnectionThatEndsInTheMiddleOfAnAnswerLosesItsRequest() {
+    Connection connection = welcomed(1, PEER, NEWEST);
+    MemoryStore.Outcome outcome = new MemoryStore.Outcome();
+    transport.request(2, new byte[]{1}, Transport.NO_DEADLINE, outcome);
+    outcome.asking = false;
+    onLoop(transport::flush);
+    onLoop(() -> connection.events.received(Unpooled.buffer().writeShort(0)));
+    onLoop(() -> connection.events.closed("reset"));
+    assertEquals(List.of("LOST"), outcome.ends);
+    assertEquals(List.of(2L), box.gone);
+  }
 }

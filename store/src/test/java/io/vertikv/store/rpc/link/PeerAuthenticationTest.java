@@ -162,4 +162,12 @@ class PeerAuthenticationTest {
   private static List<FrameKind> kinds(MemoryNet.End end) {
     return end.heard.stream().map(frame -> FrameKind.of(frame[4])).toList();
   }
+
+  @Test
+  void aRefusalInPlaceOfTheProofIsNotAnswered() {
+    MemoryNet.End end = greet(store(NEW), HELLO);
+    send(end, FrameKind.REFUSED, out -> out.writeInt(1).writeByte('!'));
+    assertEquals(List.of(FrameKind.WELCOME), kinds(end));
+    assertTrue(end.isClosed());
+  }
 }

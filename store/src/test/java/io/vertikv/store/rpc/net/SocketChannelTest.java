@@ -2,18 +2,34 @@ package io.vertikv.store.rpc.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.DecoderException;
+import io.vertikv.store.rpc.codec.FrameKind;
+import io.vertikv.store.rpc.codec.HandshakeCodec;
 import io.vertikv.store.rpc.link.LinkConnection;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,7 +51,7 @@ class SocketChannelTest implements LinkConnection.Events {
 
   static Stream<Exception> failures() {
     return Stream.of(new IOException("reset"), new DecoderException(new IOException("reset")),
-        new IllegalStateException("reset"));
+        new DecoderException("reset"), new IllegalStateException("reset"));
   }
 
   @ParameterizedTest
@@ -63,5 +79,51 @@ class SocketChannelTest implements LinkConnection.Events {
         SocketDialer.reason(new IOException("wrapped", new ClosedChannelException())));
     assertEquals("java.io.EOFException", SocketDialer.reason(new EOFException()));
     assertEquals("x".repeat(100) + "…", SocketDialer.reason(new IOException("x".repeat(5_000))));
+  }
+
+  @Test
+  void onlyAFailureThatPlainTextWouldMeetTooMeansThatNobodyIsThere() {
+    for (Exception absent : List.of(new ConnectException(), new UnknownHostException(), new NoRouteToHostException()))
+      assertTrue(SocketDialer.isAbsent(absent), absent::toString);
+    assertFalse(SocketDialer.isAbsent(new SSLHandshakeException("refused")));
+  }
+
+  /** The other loop cannot serve a channel in memory, so the move never ends. */
+  @Test
+  void aSocketThatSendsMoreWhileItMovesIsClosedAndGetsNoOwner() {
+    EventLoop other = new DefaultEventLoop();
+    List<LinkConnection> owned = new ArrayList<>();
+    SocketChannel accepted = new SocketChannel("the test", _ -> this,
+        (int _) -> new SocketChannel.Destination(other, arrived -> {
+          owned.add(arrived);
+          return this;
+        }));
+    EmbeddedChannel socket = new EmbeddedChannel(accepted);
+    ChannelHandlerContext context = socket.pipeline().context(accepted);
+    socket.pipeline().addLast(SocketDialer.VERTX_HANDLER, new ChannelInboundHandlerAdapter());
+    accepted.channelRead(context,
+        Unpooled.buffer().writeInt(0).writeByte(FrameKind.HELLO.number()).writeZero(HandshakeCodec.HELLO_BYTES));
+    socket.runPendingTasks();
+    assertTrue(other.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly(10, TimeUnit.SECONDS));
+    accepted.channelRead(context, Unpooled.buffer().writeByte(1));
+    accepted.channelInactive(context);
+    assertFalse(socket.isOpen());
+    assertEquals(List.of("moved to another loop"), ends);
+    assertEquals(List.of(), owned);
+  }
+
+  @Test
+  void aSocketWithoutAConnectionIsClosedWithoutWaitingForTheOtherSide() {
+    EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    try {
+      SocketChannel handler = new SocketChannel("the test", _ -> this, (Boolean _) -> {});
+      NioSocketChannel socket = new NioSocketChannel();
+      socket.pipeline().addLast(handler);
+      assertTrue(loops.register(socket).awaitUninterruptibly(10, TimeUnit.SECONDS));
+      socket.eventLoop().execute(handler::closeAfterSending);
+      assertTrue(socket.closeFuture().awaitUninterruptibly(10, TimeUnit.SECONDS));
+    } finally {
+      assertTrue(loops.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly(10, TimeUnit.SECONDS));
+    }
   }
 }

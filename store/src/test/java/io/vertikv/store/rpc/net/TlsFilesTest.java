@@ -11,6 +11,7 @@ import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.time.Instant;
@@ -65,5 +66,13 @@ class TlsFilesTest {
   void hostsAreCheckedOnlyIfThatIsAskedFor(Vertx vertx) throws Exception {
     assertEquals("HTTPS", authority.writeTo(folder, true).read(vertx).forClient().getHostnameVerificationAlgorithm());
     assertEquals("", authority.writeTo(folder, false).read(vertx).forClient().getHostnameVerificationAlgorithm());
+  }
+
+  @Test
+  void aFileWithTwoAuthoritiesIsRead(Vertx vertx) throws Exception {
+    TlsFiles files = write("one", "EC");
+    Path next = new TestAuthority("next").writeTo(folder, true).authority().orElseThrow();
+    Files.write(files.authority().orElseThrow(), Files.readAllBytes(next), StandardOpenOption.APPEND);
+    assertEquals(Optional.of(Instant.parse("2120-01-01T00:00:00Z")), files.read(vertx).expiry().authority());
   }
 }
