@@ -1,8 +1,5 @@
 package io.vertikv.txn.region.execute.tx;
 
-import static io.vertikv.txn.region.TestOperation.get;
-import static io.vertikv.txn.region.TestOperation.put;
-
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
@@ -15,7 +12,6 @@ import io.vertikv.store.region.Region;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.txn.BufferedTx;
-import io.vertikv.txn.BufferedTx.Reminder;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
