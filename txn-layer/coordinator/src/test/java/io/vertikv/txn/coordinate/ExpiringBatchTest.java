@@ -373,7 +373,7 @@ class ExpiringBatchTest {
     List<String> keys = staggeredKeys();
     TestOperation block = start(Mode.WRITE, Set.of(), tx -> writeCountOfLiving(tx, keys),
         IntStream.range(0, 300).mapToObj(i -> "b" + i).toArray(String[]::new));
-    long attemptMillis = TimeUnit.NANOSECONDS.toMillis(DividedRegion.PATIENCE_NANOS) * 11 / 20;
+    long attemptMillis = TimeUnit.NANOSECONDS.toMillis(DividedRegion.PATIENCE_NANOS * 11 / 20);
     for (int attempt = 0; attempt < 2; attempt++) delayNextPrewrites(attemptMillis);
     result(block);
   }
