@@ -34,6 +34,16 @@ final class FollowClaim {
 
   boolean isHeld() { return lease != null; }
 
+  /** True if another order has begun to follow since this one was accepted. */
+  boolean isSuperseded(ClusterLink cluster) throws IOException {
+    FollowRecord stored = FollowRecord.read(cluster);
+    return stored.phase() == Phase.FOLLOWING && isOfAnother(stored);
+  }
+
+  private boolean isOfAnother(FollowRecord stored) {
+    return !stored.token().equals(token) && !stored.equals(admitted);
+  }
+
   /** The timestamp that a checkpoint must name to be valid; 0: none is. */
   synchronized long leaseTs(ClusterLink cluster) throws IOException {
     if (lease != null) return lease.ts();
@@ -92,7 +102,7 @@ final class FollowClaim {
     FollowRecord stored;
     do {
       stored = FollowRecord.read(cluster);
-      if (!stored.token().equals(token) && !stored.equals(admitted))
+      if (isOfAnother(stored))
         throw new Refusal(ErrorKind.CHECKPOINT,
             "the node of store " + stored.store() + " has taken over or ended following");
     } while (!stored.replaceBy(next.apply(stored), cluster));

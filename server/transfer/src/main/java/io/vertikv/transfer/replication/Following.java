@@ -90,9 +90,14 @@ final class Following {
     // The masters of a Redis Cluster have no VertiKV before them, so the first one stands for all.
     Ancestry now = followers.getFirst().ancestry();
     if (now.equals(announced) && (now.isEmpty() || System.nanoTime() - announcedNanos < ANNOUNCE_NANOS)) return;
-    Ancestry.Announcement.OF_FOLLOWER.write(cluster, now);
+    writeAncestry(cluster, now);
     announced = now;
     announcedNanos = System.nanoTime();
+  }
+
+  /** All nodes share one announcement, so it is left to the node that follows. */
+  private void writeAncestry(ClusterLink cluster, Ancestry ancestry) throws IOException {
+    if (!claim.isSuperseded(cluster)) Ancestry.Announcement.OF_FOLLOWER.write(cluster, ancestry);
   }
 
   /** Must precede a full copy's first deletion, and follow the end of {@link MasterFollower#hasWholeCopy}. */
@@ -159,7 +164,7 @@ final class Following {
   }
 
   private synchronized void withdraw(ClusterLink cluster) throws IOException {
-    if (!announced.isEmpty()) Ancestry.Announcement.OF_FOLLOWER.write(cluster, Ancestry.NONE);
+    if (!announced.isEmpty()) writeAncestry(cluster, Ancestry.NONE);
     announced = Ancestry.NONE;
   }
 

@@ -69,17 +69,13 @@ public final class ReplicationService implements RedisReplication {
   /**
    * What its threads need of the node.
    *
+   * @param cluster  opens sessions that may do everything
    * @param scratch  a folder for files that last no longer than the process
    * @param store    the id of its store
    * @param leaveOut the setting replication.leave-out
    */
-  record Host(Supplier<List<FrontLoop>> loops, Path scratch, long store, Set<ExtraData> leaveOut,
-      FullSyncMark fullSync) {
-    /** Sessions that may do everything. */
-    RespLink.Opener cluster() {
-      return () -> InternalLink.open(loops.get().getLast());
-    }
-
+  record Host(Supplier<List<FrontLoop>> loops, RespLink.Opener cluster, Path scratch, long store,
+      Set<ExtraData> leaveOut, FullSyncMark fullSync) {
     /** Where clients reach it. */
     int port() { return loops.get().getFirst().frontEnd().config().port(); }
 
@@ -131,7 +127,7 @@ public final class ReplicationService implements RedisReplication {
     login = new MasterLogin(config.masteruser(), config.masterauth());
     StandbyNode standby = new StandbyNode(store, () -> InternalLink.open(loops.get().getLast()),
         () -> loops.get().getFirst(), data.resolve(FOLDER), this::tls, regions);
-    node = new Host(loops, standby.scratch(), store, config.leaveOut(), new FullSyncMark(standby));
+    node = new Host(loops, standby.cluster(), standby.scratch(), store, config.leaveOut(), new FullSyncMark(standby));
     dialect = config.rdbDialect();
     saver = new RdbSaver(node, config.rdbFile());
     standbyWatch = new StandbyWatch(standby, applied);

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 class FollowingTest {
   private static final Ancestry ANCESTRY = Ancestry.parse("aaaaaaaa");
 
-  private final ReplicationService.Host node = new ReplicationService.Host(List::of, null, 1, Set.of(), null);
+  private final CannedServer cluster = new CannedServer().on("", "+OK").on("REPLAY", "").on("BEGIN", 1);
+  private final ReplicationService.Host node = new ReplicationService.Host(List::of, cluster, null, 1, Set.of(), null);
   @AutoClose
   private final CannedServer first = new CannedServer().on("", HANG_UP);
   @AutoClose
@@ -72,5 +73,20 @@ class FollowingTest {
     assertEquals("another node has taken over", follower.status().problem());
     assertEquals(Ancestry.NONE, follower.ancestry());
     assertEquals(List.of("another node has taken over"), follower.missing(follower.catchUp()));
+  }
+
+  @Test
+  void aSupersededNodeLeavesTheAnnouncedAncestryToTheOneThatFollows() throws Exception {
+    Following following = following(new MasterShard(first.listen(), null));
+    following.announce(cluster.link());
+    assertEquals(1, cluster.heard("REPLAY ancestry-follower ").size());
+    cluster.on("REPLAY " + FollowRecord.NAME, "1 FOLLOWING 3 u 5 up - - []")
+        .on("REPLAY ancestry-follower", "60000 bbbbbbbb");
+
+    following(new MasterShard(second.listen(), null)).announce(cluster.link());
+    assertTrue(following.finish().startsWith("nothing was copied"));
+    following.pause();
+
+    assertEquals(1, cluster.heard("REPLAY ancestry-follower ").size());
   }
 }

@@ -9,6 +9,8 @@ import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.transfer.copy.CannedServer;
+import io.vertikv.transfer.copy.RespLink;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +25,7 @@ class RdbSaverTest {
 
   @Test
   void aSaveThatMeetsADefectIsAnswered() throws Exception {
-    ReplicationService.Host broken = new ReplicationService.Host(() -> {
+    ReplicationService.Host broken = new ReplicationService.Host(List::of, () -> {
       throw new IllegalStateException("a defect");
     }, folder, 1, Set.of(), null);
     String file = folder.resolve("dump.rdb").toString();
@@ -41,7 +43,8 @@ class RdbSaverTest {
   @Test
   void aSecondSaveIsRefusedWhileTheFirstRuns() throws Exception {
     CompletableFuture<List<FrontLoop>> loops = new CompletableFuture<>();
-    RdbSaver saver = new RdbSaver(new ReplicationService.Host(loops::join, folder, 1, Set.of(), null),
+    RespLink.Opener waiting = () -> InternalLink.open(loops.join().getLast());
+    RdbSaver saver = new RdbSaver(new ReplicationService.Host(loops::join, waiting, folder, 1, Set.of(), null),
         folder.resolve("dump.rdb").toString());
     CompletableFuture<RespReply> first = new CompletableFuture<>();
     saver.save(RdbDialect.AUTO, first::complete);
@@ -56,7 +59,7 @@ class RdbSaverTest {
 
   @Test
   void aFailureOfTheFileSystemIsNamedByItsKind() throws Exception {
-    RdbSaver saver = new RdbSaver(new ReplicationService.Host(List::of, folder, 1, Set.of(), null),
+    RdbSaver saver = new RdbSaver(new ReplicationService.Host(List::of, new CannedServer(), folder, 1, Set.of(), null),
         folder.resolve("missing/dump.rdb").toString());
     CompletableFuture<RespReply> reply = new CompletableFuture<>();
 
