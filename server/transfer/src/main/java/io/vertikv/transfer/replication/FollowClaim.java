@@ -100,11 +100,15 @@ final class FollowClaim {
   /** Repeats if a write of an interrupted heartbeat comes in between. */
   private void change(ClusterLink cluster, UnaryOperator<FollowRecord> next) throws IOException {
     FollowRecord stored;
+    FollowRecord changed;
     do {
       stored = FollowRecord.read(cluster);
-      if (isOfAnother(stored))
+      changed = next.apply(stored);
+      // REPLICAOF NO ONE FORCE at another node keeps the token of the order that it ends.
+      boolean hasEnded = stored.phase() == Phase.SWITCHED && stored.token().equals(token);
+      if ((hasEnded && changed.phase() == Phase.FOLLOWING) || isOfAnother(stored))
         throw new Refusal(ErrorKind.CHECKPOINT,
             "the node of store " + stored.store() + " has taken over or ended following");
-    } while (!stored.replaceBy(next.apply(stored), cluster));
+    } while (!stored.replaceBy(changed, cluster));
   }
 }

@@ -21,6 +21,11 @@ class FollowClaimTest {
 
   private static FollowClaim claim() throws IOException { return new FollowClaim(1, "s", FollowRecord.parse(EARLIER)); }
 
+  /** The record that has replaced the earlier one. */
+  private FollowRecord written() throws IOException {
+    return FollowRecord.parse(cluster.heard(READ + " ").getFirst().substring((READ + " " + EARLIER + " ").length()));
+  }
+
   @Test
   void theLossesOfAnEarlierOrderGoIntoTheSwitch() throws IOException {
     FollowClaim claim = claim();
@@ -38,5 +43,15 @@ class FollowClaimTest {
     assertFails("the node of store 3 has taken over", () -> claim().renew(cluster.link(), true, "-", null));
     assertFalse(claim().switchOver(cluster.link(), ""));
     assertEquals(List.of(), cluster.heard(READ + " "));
+  }
+
+  @Test
+  void aHeartbeatDoesNotUndoThatTheOperatorHasGivenUpForTheStalledNode() throws IOException {
+    FollowClaim claim = claim();
+    claim.renew(cluster.link(), true, "-", null);
+    cluster.on(READ, written().switched("").text());
+    assertFails("ended following", () -> claim.renew(cluster.link(), true, "-", null));
+    assertEquals(1, cluster.heard(READ + " ").size());
+    assertTrue(claim.switchOver(cluster.link(), "k"));
   }
 }
