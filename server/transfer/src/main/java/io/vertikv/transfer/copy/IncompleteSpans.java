@@ -30,7 +30,7 @@ public final class IncompleteSpans {
 
   /** Must precede the first change that leaves the data incomplete. Does nothing if a span is open. */
   public static void begin(ClusterLink cluster) throws IOException {
-    String stored = cluster.checkpoint(NAME);
+    String stored = stored(cluster);
     List<Span> spans = parse(stored);
     if (endsOpen(spans)) return;
     spans.add(new Span(cluster.now(), OPEN));
@@ -42,9 +42,27 @@ public final class IncompleteSpans {
     store(cluster, stored, spans);
   }
 
+  /** As {@link #begin}, but an open span then begins one timestamp earlier, so that an {@link #end} that is under way fails. */
+  public static void beginOrTakeOver(ClusterLink cluster) throws IOException {
+    String stored = stored(cluster);
+    List<Span> spans = parse(stored);
+    if (!endsOpen(spans)) {
+      begin(cluster);
+      return;
+    }
+    spans.add(new Span(spans.removeLast().fromTs - 1, OPEN));
+    store(cluster, stored, spans);
+  }
+
+  public static String stored(ClusterLink cluster) throws IOException { return cluster.checkpoint(NAME); }
+
   /** Must follow the change that makes the data whole. Does nothing if no span is open. */
   public static void end(ClusterLink cluster) throws IOException {
-    String stored = cluster.checkpoint(NAME);
+    end(cluster, stored(cluster));
+  }
+
+  /** @throws Refusal CHECKPOINT: a span was open, and the spans have changed since {@link #stored} */
+  public static void end(ClusterLink cluster, String stored) throws IOException {
     List<Span> spans = parse(stored);
     if (!endsOpen(spans)) return;
     spans.add(new Span(spans.removeLast().fromTs, cluster.now()));

@@ -34,6 +34,12 @@ final class FollowClaim {
 
   boolean isHeld() { return lease != null; }
 
+  /** True if the cluster follows by this order. */
+  boolean isOnRecord(ClusterLink cluster) throws IOException {
+    FollowRecord stored = FollowRecord.read(cluster);
+    return stored.phase() == Phase.FOLLOWING && stored.token().equals(token);
+  }
+
   /** True if another order has begun to follow since this one was accepted. */
   boolean isSuperseded(ClusterLink cluster) throws IOException {
     FollowRecord stored = FollowRecord.read(cluster);

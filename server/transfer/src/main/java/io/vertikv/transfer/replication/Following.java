@@ -102,12 +102,12 @@ final class Following {
 
   /** Must precede a full copy's first deletion, and follow the end of {@link MasterFollower#hasWholeCopy}. */
   synchronized void beginCopy() throws IOException {
-    node.fullSync().set();
+    node.fullSync().set(claim::isOnRecord);
   }
 
   /** Clients are served again when the keys of all masters are here. */
   synchronized void endCopy() throws IOException {
-    if (followers.stream().allMatch(MasterFollower::hasWholeCopy)) node.fullSync().clear();
+    if (followers.stream().allMatch(MasterFollower::hasWholeCopy)) node.fullSync().clear(claim::isOnRecord);
   }
 
   private String losses() {

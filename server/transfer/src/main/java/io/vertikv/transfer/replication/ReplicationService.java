@@ -303,23 +303,21 @@ public final class ReplicationService implements RedisReplication {
         refuseAtStandby();
         try (ClusterLink cluster = new ClusterLink(node.cluster())) {
           RespReply outcome = FollowGuard.stopIdle(cluster, node.store(), force);
-          if (force) node.fullSync().clear();
+          if (force) node.fullSync().clear(ReplicationService::hasNoFollower);
           return outcome;
         }
       }
       String missing = following.finish();
       following = null;
-      if (missing.isEmpty() || force && !hasOtherFollower()) node.fullSync().clear();
+      if (missing.isEmpty() || force) node.fullSync().clear(ReplicationService::hasNoFollower);
       LOG.info("following has stopped{}", missing.isEmpty() ? "" : ", but " + missing);
       return FollowGuard.outcome(missing);
     }, done);
   }
 
-  /** After this node has stopped: true if another node has begun to follow since its order, and may be in a full copy. */
-  private boolean hasOtherFollower() throws IOException {
-    try (ClusterLink cluster = new ClusterLink(node.cluster())) {
-      return FollowRecord.read(cluster).phase() == FollowRecord.Phase.FOLLOWING;
-    }
+  /** After this node has stopped: false if another node has begun to follow, and may be in a full copy. */
+  private static boolean hasNoFollower(ClusterLink cluster) throws IOException {
+    return FollowRecord.read(cluster).phase() != FollowRecord.Phase.FOLLOWING;
   }
 
   /** Runs blocking work after the earlier orders. @param done hears its reply or its failure, on any thread */

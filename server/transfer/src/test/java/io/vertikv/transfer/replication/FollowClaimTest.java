@@ -54,4 +54,14 @@ class FollowClaimTest {
     assertEquals(1, cluster.heard(READ + " ").size());
     assertTrue(claim.switchOver(cluster.link(), "k"));
   }
+
+  @Test
+  void anOrderIsOnRecordFromItsFirstHeartbeatUntilItIsEnded() throws IOException {
+    FollowClaim claim = claim();
+    assertFalse(claim.isOnRecord(cluster.link()));
+    claim.renew(cluster.link(), true, "-", null);
+    cluster.on(READ, written().text(), written().switched("").text());
+    assertTrue(claim.isOnRecord(cluster.link()));
+    assertFalse(claim.isOnRecord(cluster.link()));
+  }
 }

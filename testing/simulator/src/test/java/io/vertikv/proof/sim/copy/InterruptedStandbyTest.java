@@ -15,6 +15,7 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
+import io.vertikv.transfer.copy.IncompleteSpans;
 import io.vertikv.transfer.standby.FullSyncMark;
 import io.vertikv.transfer.standby.StandbyOrders;
 import io.vertikv.transfer.standby.StandbyRoster;
@@ -257,13 +258,13 @@ class InterruptedStandbyTest extends SitesFixture {
     own.refuse("FLUSHALL", "ERR broken");
     follow(standby, primary);
     FullSyncMark ofStandby = new FullSyncMark(node(standby).standbyNode());
-    assertRefused("has become a standby", ofStandby::set);
-    ofStandby.clear();
+    assertRefused("has become a standby", () -> ofStandby.set(_ -> true));
+    ofStandby.clear(_ -> true);
     assertRefused("LOADING", () -> CopyState.requireComplete(link(standby)));
     CopyState.refuseClients(new ClusterLink(CopyState.restoring(tool.to(primary))));
     FullSyncMark ofRestore = new FullSyncMark(node(primary).standbyNode());
-    assertRefused(IncompleteCopy.OF_BACKUP.cause(), ofRestore::set);
-    ofRestore.clear();
+    assertRefused(IncompleteCopy.OF_BACKUP.cause(), () -> ofRestore.set(_ -> true));
+    ofRestore.clear(_ -> true);
     assertRefused(IncompleteCopy.OF_BACKUP.cause(), () -> call(primary, "GET k"));
   }
 
@@ -299,5 +300,38 @@ class InterruptedStandbyTest extends SitesFixture {
     awaitCancellation("the standby has not caught up within 60 s");
     awaitState(primary, StandbyStatus.State.PRIMARY);
     assertWritesArrive();
+  }
+
+  @Test
+  void aFollowerThatStallsAtTheEndOfItsCopyDoesNotEndThatOfItsSuccessor() throws IOException {
+    FullSyncMark mark = new FullSyncMark(node(primary).standbyNode());
+    for (String stalled : List.of("REPLAY incomplete .", "STANDBY SET ")) {
+      mark.set(_ -> true);
+      AtomicBoolean follows = new AtomicBoolean(true);
+      atPrimary.standby().once(stalled, () -> {
+        follows.set(false);
+        mark.set(_ -> true);
+        return null;
+      });
+      mark.clear(_ -> follows.get());
+      assertRefused("another node has taken over", () -> mark.set(_ -> follows.get()));
+      assertRefused("LOADING", () -> CopyState.requireComplete(link(primary)));
+      long duringCopyTs = link(primary).now();
+      mark.clear(_ -> true);
+      assertEquals(RespReply.NIL, call(primary, "GET k"));
+      assertTrue(IncompleteSpans.between(link(primary), 0, Long.MAX_VALUE).getLast().contains(duringCopyTs));
+    }
+  }
+
+  @Test
+  void aCopyIsMarkedThoughTheFormerFollowerEndsItsOwnAtTheSameTime() throws IOException {
+    FullSyncMark mark = new FullSyncMark(node(primary).standbyNode());
+    mark.set(_ -> true);
+    atPrimary.standby().once("STANDBY SET ", () -> {
+      mark.clear(_ -> true);
+      return null;
+    });
+    mark.set(_ -> true);
+    assertRefused("LOADING", () -> CopyState.requireComplete(link(primary)));
   }
 }
