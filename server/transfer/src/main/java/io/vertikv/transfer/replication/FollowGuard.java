@@ -54,7 +54,7 @@ final class FollowGuard {
     // The looks are counted, because timestamps that are ahead of the clock stand still.
     for (long looks = SILENCE_MILLIS_MAX / LOOK_MILLIS; looks > 0; looks--) {
       if (record.store() == store || !isFresh(record, cluster)) break;
-      ClusterLink.pause(LOOK_MILLIS);
+      cluster.runtime().pause(LOOK_MILLIS);
       FollowRecord later = FollowRecord.read(cluster);
       if (later.heartbeatMillis() > record.heartbeatMillis())
         throw new Refusal(

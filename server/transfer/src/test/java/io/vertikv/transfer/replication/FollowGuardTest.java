@@ -11,6 +11,7 @@ import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.ClusterLink;
 import java.io.IOException;
 import java.net.ProtocolException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -80,5 +81,12 @@ class FollowGuardTest {
     assertEquals(RespReply.OK, FollowGuard.stopIdle(link, 1, true));
     assertEquals(List.of("RETENTION DROP " + Following.LEASE), cluster.heard("RETENTION DROP"));
     assertTrue(cluster.heard(READ + " ").getLast().contains("SWITCHED"));
+  }
+
+  @Test
+  void aSilentNodeIsReplacedAfterTenSecondsThoughTheClustersTimeStandsStill() throws IOException {
+    cluster.on(READ, followedBy(2, 100_000, ""));
+    assertEquals(2, FollowGuard.admit(link, 1, true).store());
+    assertEquals(Duration.ofSeconds(10).toNanos(), cluster.runtime().nanoTime());
   }
 }
