@@ -36,6 +36,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -74,13 +75,13 @@ public final class ReplicationService implements RedisReplication {
    * @param store    the id of its store
    * @param leaveOut the setting replication.leave-out
    */
-  record Host(Supplier<List<FrontLoop>> loops, RespLink.Opener cluster, Path scratch, long store,
+  record Host(RespLink.Opener cluster, IntSupplier clientPort, LongSupplier clock, Path scratch, long store,
       Set<ExtraData> leaveOut, FullSyncMark fullSync) {
     /** Where clients reach it. */
-    int port() { return loops.get().getFirst().frontEnd().config().port(); }
+    int port() { return clientPort.getAsInt(); }
 
     /** The cluster's time, since 1970. */
-    long wallMillis() { return loops.get().getFirst().loop().wallMillis(); }
+    long wallMillis() { return clock.getAsLong(); }
   }
 
   /**
@@ -127,7 +128,9 @@ public final class ReplicationService implements RedisReplication {
     login = new MasterLogin(config.masteruser(), config.masterauth());
     StandbyNode standby = new StandbyNode(store, () -> InternalLink.open(loops.get().getLast()),
         () -> loops.get().getFirst(), data.resolve(FOLDER), this::tls, regions);
-    node = new Host(loops, standby.cluster(), standby.scratch(), store, config.leaveOut(), new FullSyncMark(standby));
+    node = new Host(standby.cluster(), () -> loops.get().getFirst().frontEnd().config().port(),
+        () -> loops.get().getFirst().loop().wallMillis(), standby.scratch(), store, config.leaveOut(),
+        new FullSyncMark(standby));
     dialect = config.rdbDialect();
     saver = new RdbSaver(node, config.rdbFile());
     standbyWatch = new StandbyWatch(standby, applied);

@@ -12,19 +12,22 @@ import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.standby.Ancestry;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What following reports before any master has been reached. No follower is started. */
 class FollowingTest {
   private static final Ancestry ANCESTRY = Ancestry.parse("aaaaaaaa");
 
   private final CannedServer cluster = new CannedServer().on("", "+OK").on("REPLAY", "").on("BEGIN", 1);
-  private final ReplicationService.Host node = new ReplicationService.Host(List::of, cluster, null, 1, Set.of(), null);
+  private final ReplicationService.Host node = new ReplicationService.Host(cluster, null, null, null, 1, Set.of(),
+      null);
   @AutoClose
   private final CannedServer first = new CannedServer().on("", HANG_UP);
   @AutoClose
@@ -88,5 +91,22 @@ class FollowingTest {
     following.pause();
 
     assertEquals(1, cluster.heard("REPLAY ancestry-follower ").size());
+  }
+
+  @Test
+  void aFollowerThatIsStoppedWhileItAsksForTheAncestrySendsNoPsync(@TempDir Path scratch) throws Exception {
+    CannedServer own = CannedServer.cluster(1_000, 10_000).on("REPLAY", "").on("REPLAY identity", "cccccccc")
+        .on("RETENTION LIST", List.of());
+    MasterShard shard = new MasterShard(first.listen(), null);
+    MasterFollower follower = new MasterFollower(
+        new ReplicationService.Host(own, null, null, scratch, 1, Set.of(), null), following(shard), shard, ANCESTRY);
+    first.answering("", _ -> {
+      follower.interrupt();
+      return "-ERR unknown command";
+    });
+    follower.start();
+    follower.join();
+    assertEquals("", follower.status().problem());
+    assertEquals(List.of(), first.heard("PSYNC"));
   }
 }

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.FrontLoop;
 import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.RespLink;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,9 +27,9 @@ class RdbSaverTest {
 
   @Test
   void aSaveThatMeetsADefectIsAnswered() throws Exception {
-    ReplicationService.Host broken = new ReplicationService.Host(List::of, () -> {
+    ReplicationService.Host broken = new ReplicationService.Host(() -> {
       throw new IllegalStateException("a defect");
-    }, folder, 1, Set.of(), null);
+    }, null, null, folder, 1, Set.of(), null);
     String file = folder.resolve("dump.rdb").toString();
     RdbSaver saver = new RdbSaver(broken, file);
     CompletableFuture<RespReply> reply = new CompletableFuture<>();
@@ -44,7 +46,7 @@ class RdbSaverTest {
   void aSecondSaveIsRefusedWhileTheFirstRuns() throws Exception {
     CompletableFuture<List<FrontLoop>> loops = new CompletableFuture<>();
     RespLink.Opener waiting = () -> InternalLink.open(loops.join().getLast());
-    RdbSaver saver = new RdbSaver(new ReplicationService.Host(loops::join, waiting, folder, 1, Set.of(), null),
+    RdbSaver saver = new RdbSaver(new ReplicationService.Host(waiting, null, null, folder, 1, Set.of(), null),
         folder.resolve("dump.rdb").toString());
     CompletableFuture<RespReply> first = new CompletableFuture<>();
     saver.save(RdbDialect.AUTO, first::complete);
@@ -59,7 +61,8 @@ class RdbSaverTest {
 
   @Test
   void aFailureOfTheFileSystemIsNamedByItsKind() throws Exception {
-    RdbSaver saver = new RdbSaver(new ReplicationService.Host(List::of, new CannedServer(), folder, 1, Set.of(), null),
+    RdbSaver saver = new RdbSaver(
+        new ReplicationService.Host(new CannedServer(), null, null, folder, 1, Set.of(), null),
         folder.resolve("missing/dump.rdb").toString());
     CompletableFuture<RespReply> reply = new CompletableFuture<>();
 
@@ -67,5 +70,16 @@ class RdbSaverTest {
 
     String said = reply.get(10, TimeUnit.SECONDS).toString();
     assertTrue(said.contains("was not written: java.nio.file.NoSuchFileException"), said);
+  }
+
+  @Test
+  void anExportIsTriedThreeTimesOnlyIfItsSnapshotHasEnded() {
+    Map.of(ErrorKind.TOO_OLD.text("flushed"), 3, "ERR broken", 1).forEach((error, tries) -> {
+      CannedServer cluster = new CannedServer().on("RETENTION LIST", List.of()).on("RETENTION CREATE", "-" + error);
+      ReplicationService.Host node = new ReplicationService.Host(cluster, null, null, folder, 1, Set.of(), null);
+      CannedServer.assertFails(error, () -> RdbExport.write(node, folder.resolve("dump.rdb"), RdbDialect.AUTO, true,
+          RdbExport.REFUSE_DROPPED_TTLS, RdbExport.REFUSE_DROPPED_KEYS, () -> {}));
+      assertEquals(tries, cluster.heard("RETENTION CREATE").size());
+    });
   }
 }
