@@ -103,4 +103,11 @@ class PartFileTest {
     PartFile.read("part", stored, page -> keys.add(page.commands().getFirst().text(1)));
     assertEquals(List.of("a", "b"), keys);
   }
+
+  @Test
+  void bytesBehindTheFileAreNotTakenForItsLength() throws IOException {
+    byte[] whole = gzip(content(WriteCommand.of(0, "DEL", "key")));
+    assertEquals("part is damaged: it has another length than it says",
+        damage(new ByteWriter().raw(whole).raw(new byte[]{100, 0, 0, 0}).toByteArray()));
+  }
 }

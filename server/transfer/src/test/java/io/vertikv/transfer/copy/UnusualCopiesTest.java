@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.replay.BatchedKey;
 import io.vertikv.redis.replay.ReplayCommand;
 import io.vertikv.redis.replay.RestoreKeysCommand;
 import io.vertikv.redis.reply.ErrorKind;
@@ -20,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,5 +125,28 @@ class UnusualCopiesTest {
       assertFails("OOM", applier::flush);
     }
     assertEquals(WindowSize.TOOL_COMMANDS_MAX, size.commands());
+  }
+
+  /** The index of a command has 20 bits in the number by which it is sorted. */
+  @Test
+  void aBufferIsFullWhenItsIndexesAreUsedUp() {
+    SortBuffer buffer = new SortBuffer(32 << 20);
+    BatchedKey key = new BatchedKey(new byte[1], 0, false, new byte[0]);
+    while (buffer.takes(0, 1)) buffer.add(0, key);
+    assertEquals(1 << 20, buffer.count());
+  }
+
+  @Test
+  void aClusterWithoutBatchesIsOfferedOnlyOneForRawKeys() throws IOException {
+    cluster.on("RESTORE-KEYS", "-ERR unknown command");
+    List<String> lines = Stream.of("c", "b", "a").map(key -> "RAW.SET " + key + " " + "v".repeat(600)).toList();
+    try (BulkLoader loader = new BulkLoader(cluster, 1, 64 << 10, lost::add)) {
+      loader.addString(0, new byte[1], new byte[1], 0);
+      loader.finish();
+      for (String line : lines) loader.add(WriteCommand.of(WriteCommand.NO_DATABASE, List.of(line.split(" ", -1))));
+      loader.finish();
+    }
+    assertEquals(lines, cluster.heard("RAW"));
+    assertEquals(1, cluster.heard("RESTORE-KEYS").size());
   }
 }

@@ -2,6 +2,7 @@ package io.vertikv.transfer.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
@@ -13,6 +14,7 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.transfer.backup.BackupManifest;
 import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
+import io.vertikv.transfer.backup.BackupStorage;
 import io.vertikv.transfer.backup.ClusterSettings;
 import io.vertikv.transfer.backup.FolderStorage;
 import io.vertikv.transfer.backup.PartFile;
@@ -26,6 +28,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -45,10 +48,13 @@ class UnitAttemptTest {
   private UnitAttempt attempt(CannedServer.Script script, UnitTask task, KeyRange... ranges) {
     JobNode node = new JobNode(1, new CannedServer(script), (_, _, _) -> new FolderStorage(folder), null, false, 2,
         4L << 30, null, new BackgroundShare(BackgroundShare.SLOWDOWN_MAX));
+    return new UnitAttempt(workerJob(node), new WorkRequest(1, 0, 1, task, List.of(ranges)));
+  }
+
+  private static WorkerJob workerJob(JobNode node) {
     JobOrder order = new JobOptions(Map.of()).order(ClusterJobs.JobKind.BACKUP, "/backups", "");
     Job job = new Job("j", order, 1, Job.JobState.RUNNING, "", 0, Job.Claim.reservedFor(1), JobProgress.NONE);
-    return new UnitAttempt(new WorkerJob(node, job, new JobPace(node, order, () -> false)),
-        new WorkRequest(1, 0, 1, task, List.of(ranges)));
+    return new WorkerJob(node, job, new JobPace(node, order, () -> false));
   }
 
   @Test
@@ -95,5 +101,19 @@ class UnitAttemptTest {
     }, new UnitTask.ReadFiles(UnitTask.FileUse.LOAD, pin), JobRanges.of(0, 1)).run();
     assertEquals(12, result.losses());
     assertEquals(10, result.firstLost().size());
+  }
+
+  @Test
+  void twoAttemptsThatOpenTheStorageAtOnceShareTheFirst() throws IOException {
+    List<WorkerJob> rival = new ArrayList<>();
+    List<BackupStorage> ofRival = new ArrayList<>();
+    JobNode node = new JobNode(1, new CannedServer(), (_, _, _) -> {
+      if (!rival.isEmpty()) ofRival.add(rival.removeFirst().storage());
+      return new FolderStorage(folder);
+    }, null, false, 2, 4L << 30, null, new BackgroundShare(BackgroundShare.SLOWDOWN_MAX));
+    WorkerJob shared = workerJob(node);
+    rival.add(shared);
+    BackupStorage storage = shared.storage();
+    assertSame(ofRival.getFirst(), storage);
   }
 }

@@ -3,6 +3,7 @@ package io.vertikv.transfer.load;
 import static io.vertikv.transfer.copy.CannedServer.assertFails;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,8 +14,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,5 +139,47 @@ class FileImportTest {
       assertTrue(Thread.interrupted());
     }
     assertEquals("Some keys are stored.", report.leftBehind());
+  }
+
+  @Test
+  void aFileHasMatchedOnlyWithAKeyOrACommandOnOne() throws IOException {
+    assertFalse(imported("REDIS0009" + END).hasMatched());
+    assertTrue(imported(SET).hasMatched());
+  }
+
+  @Test
+  void functionsAreImportedOnlyWithAllKeys() throws IOException {
+    Path file = file("functions", "REDIS0010\u00f5\4code" + END);
+    KeySelection lists = new KeySelection(List.of(), List.of(), List.of("list"));
+    try (FileImport work = new FileImport(file, cluster, lists, new FileImport.Loading(1, folder), report)) {
+      work.open();
+      work.run(true);
+    }
+    assertEquals(List.of(), cluster.heard("FUNCTION"));
+    imported(file, folder);
+    assertEquals(1, cluster.heard("FUNCTION").size());
+  }
+
+  @Test
+  void theProgressOfAFileWithOnlyStringsIsShown() throws IOException {
+    List<String> shown = new ArrayList<>();
+    AtomicLong nanos = new AtomicLong();
+    Report slow = new Report(new Report.Lines() {
+      @Override
+      public void say(String line) {}
+
+      @Override
+      public void warn(String line) {}
+
+      @Override
+      public void progress(long seconds, String line) { shown.add(line); }
+    }, () -> nanos.addAndGet(Duration.ofMinutes(1).toNanos()), 0);
+    Path file = file("strings", "REDIS0009" + string("a").repeat(64) + END);
+    KeySelection all = new KeySelection(List.of(), List.of(), List.of());
+    try (FileImport work = new FileImport(file, cluster, all, new FileImport.Loading(1, folder), slow)) {
+      work.open();
+      work.run(true);
+    }
+    assertTrue(shown.getFirst().contains("64 keys"), shown::toString);
   }
 }

@@ -129,4 +129,12 @@ class KeySelectionTest {
         () -> new KeySelection(List.of(), List.of(), List.of("table"))).getMessage();
     assertTrue(message.startsWith("--type table: must be one of ") && message.contains("zset"), message);
   }
+
+  @Test
+  void aNameThatIsNotKeptForLackOfMemoryStillCountsAsSkipped() {
+    SkippedKeys skipped = new SkippedKeys();
+    skipped.add(new byte[(int) SkippedKeys.NAME_BYTES_MAX], ValueType.SET);
+    skipped.add(new byte[1], ValueType.LIST);
+    assertTrue(skipped.mayHaveCollection(new byte[1]) && skipped.hasAny(ValueType.LIST));
+  }
 }

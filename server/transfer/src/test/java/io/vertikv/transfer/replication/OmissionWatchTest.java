@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the switch says about a master's raw keys and users if they cannot be read. */
@@ -51,5 +52,12 @@ class OmissionWatchTest {
   void acceptingOneKindDoesNotHideThatTheOthersWereNotChecked() throws IOException {
     master.on("", "+no list").on("INFO", "raft_store:1");
     assertTrue(watch(Set.of(ExtraData.USERS)).checkLast().contains("could not be checked"));
+  }
+
+  @Test
+  @Tag("slow")
+  void aMasterThatIsBusyForLongIsNotSaidToHaveDataThatIsLeftOut() throws IOException {
+    master.on("", "-TRYAGAIN later").on("INFO", "raft_store:1");
+    CannedServer.assertFails("later", watch(Set.of())::check);
   }
 }

@@ -16,6 +16,7 @@ import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.IncompleteSpans;
+import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.standby.FullSyncMark;
 import io.vertikv.transfer.standby.StandbyOrders;
 import io.vertikv.transfer.standby.StandbyRoster;
@@ -333,5 +334,43 @@ class InterruptedStandbyTest extends SitesFixture {
     });
     mark.set(_ -> true);
     assertRefused("LOADING", () -> CopyState.requireComplete(link(primary)));
+  }
+
+  @Test
+  void aDryRunCopiesTheUsersAgainWhenTheCopyHasGotANewToken() throws IOException {
+    own.on("FLUSHALL", () -> {
+      holdUntil(() -> false);
+      return null;
+    });
+    call(primary, "ACL SETUSER app on >secret");
+    follow(standby, primary);
+    world.pass(2_000);
+    AtomicInteger tries = new AtomicInteger();
+    own.on("STANDBY SETUSERS", () -> {
+      if (tries.incrementAndGet() == 1) follow(standby, primary);
+      return null;
+    });
+    new StandbyOrders(node(standby).standbyNode()).checkSwitchover("");
+    assertTrue(tries.get() > 1);
+    assertContains("app", ReplyParts.text(ReplyParts.items(call(standby, "ACL USERS")).getFirst()));
+  }
+
+  @Test
+  void aDryRunLeavesTheUsersToTheWorkerIfTheCopyEndsMeanwhile() throws IOException {
+    AtomicBoolean mayCopy = new AtomicBoolean();
+    own.on("FLUSHALL", () -> {
+      holdUntil(mayCopy::get);
+      return null;
+    });
+    call(primary, "ACL SETUSER app on >secret");
+    follow(standby, primary);
+    world.pass(2_000);
+    own.once("STANDBY SETUSERS", () -> {
+      mayCopy.set(true);
+      holdUntil(() -> node(standby).status().state() == StandbyStatus.State.FOLLOWING);
+      return null;
+    });
+    new StandbyOrders(node(standby).standbyNode()).checkSwitchover("");
+    assertEquals(2, ReplyParts.items(call(standby, "ACL USERS")).size());
   }
 }

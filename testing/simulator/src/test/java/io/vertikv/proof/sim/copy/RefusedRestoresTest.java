@@ -191,4 +191,11 @@ class RefusedRestoresTest extends SitesFixture {
     assertRefused("no leader", () -> restore(cluster, true));
     assertEquals("own", text(target, "GET k"));
   }
+
+  @Test
+  void aClusterThatIsTooOldToTellItsDisksIsRestored() throws IOException {
+    cluster.refuse("PLACEMENT GET", "ERR unknown command 'PLACEMENT'");
+    restore(cluster, true);
+    assertEquals("saved", text(target, "GET k"));
+  }
 }
