@@ -182,4 +182,11 @@ class FileImportTest {
     }
     assertTrue(shown.getFirst().contains("64 keys"), shown::toString);
   }
+
+  @Test
+  void aScriptInAnRdbFileIsNotLoadedIntoTheCluster() throws IOException {
+    imported("REDIS0009\u00fa\3lua\10return 1" + string("a") + END);
+    assertEquals(List.of(), cluster.heard("SCRIPT"));
+    assertEquals(0, report.losses());
+  }
 }

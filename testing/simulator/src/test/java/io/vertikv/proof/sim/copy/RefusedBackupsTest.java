@@ -364,4 +364,21 @@ class RefusedBackupsTest extends SitesFixture {
     assertSaid("has taken a large value out of database 0");
     assertRestores("later");
   }
+
+  @Test
+  void neitherAnOlderFullBackupNorThatOfAnotherChainReplacesADeletedOne() throws IOException {
+    chain(cluster).full();
+    chain(cluster).increment();
+    chain(cluster).fullBeforeIncrements();
+    chain(cluster).fullBeforeIncrements();
+    BackupSet base = complete().getLast();
+    cluster.once("RETENTION RENEW " + BackupSet.lease(base.chain()), () -> {
+      base.files().forEach(storage::delete);
+      return null;
+    });
+    long before = count("so a full backup follows");
+    chain(cluster).increment();
+    assertEquals(before + 1, count("so a full backup follows"));
+    assertRestores("first");
+  }
 }
