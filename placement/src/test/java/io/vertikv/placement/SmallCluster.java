@@ -64,6 +64,12 @@ public final class SmallCluster {
     hear(id, 1000 * GIB, 900 * GIB, 1);
   }
 
+  public void forget(long id) {
+    apply(new ClusterCommand.ChangeLife(id, StoreLife.REMOVING));
+    apply(new ClusterCommand.ChangeLife(id, StoreLife.REMOVED));
+    apply(new ClusterCommand.ForgetStore(id));
+  }
+
   public void hear(long id, long capacity, long available, int slowScore) {
     stores.heard(new StoreReport(id, new StoreReport.Disk(capacity, capacity - available, available), 0, 0,
         new StoreReport.Condition(slowScore, 0)), now);

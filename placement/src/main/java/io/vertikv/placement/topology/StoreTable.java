@@ -24,7 +24,8 @@ public final class StoreTable {
       store.onRecord(record);
       stores.add(store);
     });
-    byId.values().removeIf(store -> store.record() == null && store.peers() == 0);
+    // An operator that gives the store a replica is counted in its entry until it ends.
+    byId.values().removeIf(store -> store.record() == null && store.peers() == 0 && store.inFlight().adding() == 0);
     onRecord = Collections.unmodifiableList(stores);
     withData = stores.stream().filter(store -> !store.record().gateway()).toList();
   }

@@ -29,6 +29,8 @@ import io.vertikv.store.region.RegionEpoch;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OperatorTableTest {
   private static final PeerHealth GOOD = PeerHealth.GOOD;
@@ -533,5 +535,18 @@ class OperatorTableTest {
     cluster.region(2, 1, 2);
     added(OperatorKind.REPLICA, new OperatorGoal.AddReplica(4, true));
     refused(Reason.ADDING_LIMIT, 2, OperatorKind.REPLICA, new OperatorGoal.AddReplica(4, true));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMoveEndsWhenItsTargetIsForgottenBetweenTwoTicks(boolean regionReports) {
+    RegionEntry region = cluster.region(1, 1, 2, 3);
+    Operator move = added(OperatorKind.REGION, new OperatorGoal.ReplaceReplica(1, 4, false));
+    cluster.forget(4);
+    if (regionReports) cluster.heard(region);
+    operators.tick(cluster.state.config(), cluster.now);
+    assertEquals(OperatorStatus.TARGET_LOST, move.status());
+    cluster.set(PlacementSetting.REPLICAS, 2);
+    assertNull(cluster.stores.get(4));
   }
 }
