@@ -65,6 +65,20 @@ public final class OperatorTable {
     return Collections.unmodifiableCollection(history);
   }
 
+  /** How many of the region's evictions to this store have timed out since its last successful operator, within the history. */
+  public int timedOutEvictions(long region, long toStore) {
+    if (ended(OperatorKind.EVICT, OperatorStatus.TIMED_OUT) == 0) return 0;
+    int count = 0;
+    for (Operator operator : history.reversed()) {
+      if (operator.region() != region) continue;
+      if (operator.status() == OperatorStatus.SUCCEEDED) break;
+      if (operator.kind() == OperatorKind.EVICT && operator.status() == OperatorStatus.TIMED_OUT
+          && operator.wish().equals(new OperatorGoal.MoveLeader(toStore)))
+        count++;
+    }
+    return count;
+  }
+
   private InFlight inFlight(long store) { return stores.get(store).inFlight(); }
 
   public IdPool ids() { return ids; }

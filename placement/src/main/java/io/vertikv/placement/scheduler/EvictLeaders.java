@@ -9,6 +9,7 @@ import io.vertikv.placement.report.PeerRole;
 import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreEntry;
+import java.util.Comparator;
 import java.util.function.Predicate;
 
 /** Takes every leader away from some stores: those that an operator drains, or the one that is slow. */
@@ -70,16 +71,22 @@ public final class EvictLeaders implements Scheduler {
     return null;
   }
 
-  /** A healthy voter on the heir of gathered leaders, or else where few regions are led; or null. */
+  /**
+   * A healthy voter on the heir of gathered leaders, or else where few regions are led; or null. One to which evictions have timed out comes
+   * last: it may lag by too much for a hand-over and by too little to be reported, and each try stops the region's writes.
+   */
   private static StoreEntry successor(RegionEntry region, ClusterView view) {
+    long heir = view.layout().plan().heirOf(region.leader().store());
+    Comparator<StoreEntry> order = Comparator
+        .<StoreEntry>comparingInt(store -> view.operators().timedOutEvictions(region.id(), store.id()))
+        .thenComparing(store -> store.id() != heir).thenComparingLong(view::leaders);
     StoreEntry best = null;
     for (RegionPeer peer : region.peers().list()) {
       StoreEntry store = view.store(peer.store());
       boolean can = peer.role() == PeerRole.VOTER && peer.id() != region.leader().id()
           && region.health().good(peer.id());
       if (!can || !view.acceptsLeaders(store) || !view.mayLead(region, store)) continue;
-      if (store.id() == view.layout().plan().heirOf(region.leader().store())) return store;
-      if (best == null || view.leaders(store) < view.leaders(best)) best = store;
+      if (best == null || order.compare(store, best) < 0) best = store;
     }
     return best;
   }

@@ -43,6 +43,7 @@ import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.Succession;
 import io.vertikv.store.region.RegionEpoch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -619,5 +620,27 @@ class SchedulersTest {
       cluster.load(cluster.report(id, new RegionEpoch(1, 1), 100 * id + 1, PeerHealth.GOOD,
           SmallCluster.voter(100 * id + 1, 1), SmallCluster.learner(100 * id + 2, 2)), 10 * MIB, 0);
     assertNull(lastingWish(new HotRegions()));
+  }
+
+  /** A voter may lag by too much for a hand-over, and by too little to be reported. */
+  @Test
+  void anEvictionTriesTheOtherVotersBeforeItRepeatsOneThatTimedOut() {
+    cluster.region(1, 1, 2, 3, 4);
+    cluster.apply(new ClusterCommand.DrainStore(1, true));
+    List<Long> tried = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      OperatorGoal.MoveLeader move = (OperatorGoal.MoveLeader) wish(EvictLeaders.ofDraining());
+      tried.add(move.toStore());
+      cluster.add(1, OperatorKind.EVICT, move);
+      cluster.pass(PlacementSetting.QUICK_STEP_MILLIS_MAX.standard() + 1);
+      cluster.operators.tick(cluster.state.config(), cluster.now);
+    }
+    assertEquals(List.of(2L, 3L, 4L, 2L), tried);
+
+    cluster.region(2, 1, 2, 3, 4);
+    cluster.add(1, OperatorKind.ADMIN, new OperatorGoal.MoveLeader(4));
+    assertEquals(new OperatorGoal.MoveLeader(2), wish(EvictLeaders.ofDraining()), "of another region");
+    cluster.heard(cluster.report(1, new RegionEpoch(1, 2), 104, PeerHealth.GOOD, peers(cluster.regions.get(1))));
+    assertEquals(0, cluster.operators.timedOutEvictions(1, 2), "after a success");
   }
 }
