@@ -85,8 +85,7 @@ public final class LeaderHandOver {
 
   /** A leader that was just elected does not know yet which peers keep up. */
   private boolean awaitsFirstAnswer(RaftGroup group) {
-    List<RaftStatus.PeerStatus> others = group.status().peers().stream().filter(peer -> peer.peer() != group.peer())
-        .toList();
+    List<RaftStatus.PeerStatus> others = group.status().peers();
     return others.stream().allMatch(peer -> peer.matched() == 0)
         && others.stream().anyMatch(peer -> reaches.test(group.addresses().storeOf(peer.peer())));
   }
@@ -110,7 +109,7 @@ public final class LeaderHandOver {
         .filter(peer -> peer.active() && peer.state() != ProgressState.SNAPSHOTTING
             && status.commitIndex() - peer.matched() <= RaftRegion.LAG_MAX)
         .map(RaftStatus.PeerStatus::peer)
-        .filter(peer -> peer != group.peer() && status.membership().voters().contains(peer)
+        .filter(peer -> status.membership().voters().contains(peer)
             && !tried.contains(new Tried(group.id(), peer)) && reaches.test(group.addresses().storeOf(peer)))
         .min(Comparator.comparing(group.addresses()::storeOf,
             Comparator.comparing((Long store) -> store != heir.getAsLong())

@@ -117,7 +117,7 @@ public final class RaftRegion implements RegionReplica {
       boolean follows = peer.active() && peer.state() == ProgressState.REPLICATING
           && status.commitIndex() - peer.matched() <= LAG_MAX && group.backlogBytes(peer) <= BACKLOG_BYTES_MAX
           && (successor == null || !successor.lags);
-      if (peer.peer() != group.peer() && !follows && !broken.contains(peer.peer())) pending.add(peer.peer());
+      if (!follows && !broken.contains(peer.peer())) pending.add(peer.peer());
     }
     return pending.isEmpty() && broken.isEmpty() ? PeerHealth.GOOD : new PeerHealth(List.copyOf(broken), pending);
   }
