@@ -147,7 +147,7 @@ public final class PlacementQueries {
     List<StoreEntry> voters = region.peers().list().stream().filter(peer -> peer.role().votes())
         .map(peer -> view.store(peer.store()))
         .toList();
-    return 2 * voters.stream().filter(store -> store != null && store.alive(view.config(), view.now())).count() > voters
+    return 2 * voters.stream().filter(store -> store.alive(view.config(), view.now())).count() > voters
         .size();
   }
 

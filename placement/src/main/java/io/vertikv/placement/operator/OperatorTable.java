@@ -249,7 +249,7 @@ public final class OperatorTable {
   private boolean mayTransfer(Operator operator, PlacementConfig config, long now) {
     return operator.addsNow() != 0
         && Stream.of(operator.addsNow(), regions.get(operator.region()).leader().store()).map(stores::get)
-            .filter(store -> store != null && store.alive(config, now) && store.report() != null)
+            .filter(store -> store.alive(config, now) && store.report() != null)
             .anyMatch(store -> store.report().condition().busySnapshots() > 0);
   }
 

@@ -220,7 +220,7 @@ public final class ClusterView {
   private boolean canLead(RegionEntry region, Demand leader) {
     for (RegionPeer peer : region.peers().list()) {
       StoreEntry store = store(peer.store());
-      boolean fit = store != null && peer.role() == PeerRole.VOTER && region.health().good(peer.id());
+      boolean fit = peer.role() == PeerRole.VOTER && region.health().good(peer.id());
       if (fit && leader.allows(store.labels()) && wantsLeaders(store)) return true;
     }
     return false;

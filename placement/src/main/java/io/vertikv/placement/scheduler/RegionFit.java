@@ -8,7 +8,6 @@ import io.vertikv.placement.rule.DemandRole;
 import io.vertikv.placement.rule.Isolation;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreEntry;
-import io.vertikv.placement.topology.StoreState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -63,7 +62,7 @@ final class RegionFit {
   private long worth(RegionPeer peer, int d) {
     Demand demand = demands.get(d);
     StoreEntry store = view.store(peer.store());
-    if (store == null || !demand.allows(store.labels())) return Long.MIN_VALUE;
+    if (!demand.allows(store.labels())) return Long.MIN_VALUE;
     boolean learns = peer.role() == PeerRole.LEARNER;
     if (!demand.role().votes() && !learns) return Long.MIN_VALUE;
     boolean leads = peer.id() == region.leader().id();
@@ -86,9 +85,7 @@ final class RegionFit {
 
   /** Its store is gone or going, or its leader says that it should be replaced. */
   boolean lost(RegionPeer peer) {
-    StoreEntry store = view.store(peer.store());
-    StoreState state = store == null ? StoreState.UNKNOWN : view.state(store);
-    return switch (state) {
+    return switch (view.state(view.store(peer.store()))) {
       case DOWN, REMOVING, REMOVED, UNKNOWN -> true;
       case PREPARING, SERVING, DISCONNECTED -> region.health().down().contains(peer.id());
     };

@@ -68,7 +68,7 @@ public final class ReplicaRepair implements RegionCheck {
     List<String> levels = demand.locationLabels();
     for (int i = 0; i < peers.size(); i++) {
       StoreEntry store = view.store(peers.get(i).store());
-      boolean stays = store != null && store.record() != null && store.record().life().stays();
+      boolean stays = store.record() != null && store.record().life().stays();
       if (!stays || peers.get(i).role() != PeerRole.VOTER || view.lostLongAgo(store)) return false;
       for (int j = 0; j < i && view.standardPlacesDiffer(); j++) {
         StoreEntry other = view.store(peers.get(j).store());
@@ -90,9 +90,7 @@ public final class ReplicaRepair implements RegionCheck {
           ? propose(region, new OperatorGoal.RemoveReplica(lost.store()),
               "the replica on store " + lost.store() + " is broken, and no other store may have one")
           : null;
-    String why = from == null
-        ? "unknown"
-        : view.state(from).takesMore() ? "its replica is broken" : view.state(from).name();
+    String why = view.state(from).takesMore() ? "its replica is broken" : view.state(from).name();
     return propose(region, new OperatorGoal.ReplaceReplica(lost.store(), to.id(), false),
         "store " + lost.store() + " " + why);
   }
@@ -100,7 +98,7 @@ public final class ReplicaRepair implements RegionCheck {
   /** A dead voter less costs nothing: the others need no smaller part of themselves for a majority than before. */
   private static boolean isAtHomeOnly(RegionEntry region, RegionPeer broken, Demand demand, ClusterView view) {
     StoreEntry home = view.store(broken.store());
-    if (home == null || !view.state(home).takesMore()) return false;
+    if (!view.state(home).takesMore()) return false;
     for (StoreEntry store : view.stores()) {
       boolean free = region.peers().onStore(store.id()) == null && demand.allows(store.labels());
       if (free && view.refusesReplica(store, region.bytes()) != Reason.NO_TARGET) return false;

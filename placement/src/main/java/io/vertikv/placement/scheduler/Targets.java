@@ -56,8 +56,7 @@ final class Targets {
     if (levels.isEmpty()) return 0;
     for (RegionPeer peer : region.peers().list()) {
       if (peer.store() == leaving || peer.store() == store.id()) continue;
-      StoreEntry other = view.store(peer.store());
-      if (other != null) sum += Isolation.between(store.place(levels), other.place(levels));
+      sum += Isolation.between(store.place(levels), view.store(peer.store()).place(levels));
     }
     return sum;
   }
