@@ -48,8 +48,7 @@ final class Patrol {
     roundSize = Math.max(roundSize, needy.size());
     long share = roundSize * (view.now() - lastMillis) / view.get(PlacementSetting.PATROL_MILLIS);
     lastMillis = view.now();
-    for (int left = Math.min(Math.clamp(share, BATCH_MIN, BATCH_MAX), needy.size()); left > 0
-        && !needy.isEmpty(); left--) {
+    for (int left = Math.min(Math.clamp(share, BATCH_MIN, BATCH_MAX), needy.size()); left > 0; left--) {
       Map.Entry<Bytes, Long> next = last == null ? null : needy.higherEntry(last);
       if (next == null) {
         next = needy.firstEntry();

@@ -107,7 +107,7 @@ public final class LeaderLayout {
   private static Optional<SpreadCause> ruledOut(ClusterView view) {
     if (view.record().versions().cluster() < Feature.GATHERED_LEADERS.since()) return Optional.of(SpreadCause.UPGRADE);
     if (view.get(PlacementSetting.GATHER_LEADERS) == 0) return Optional.of(SpreadCause.SETTING);
-    long stores = view.stores().stream().filter(store -> store.record() != null && store.record().keepsData()).count();
+    long stores = view.stores().stream().filter(store -> store.record().keepsData()).count();
     boolean allHaveAll = stores <= view.record().replicas()
         && view.record().rules().rules().stream().allMatch(rule -> stores <= rule.voters());
     return allHaveAll ? Optional.empty() : Optional.of(SpreadCause.STORES);

@@ -77,7 +77,6 @@ final class LaneOrder {
 
   /** Whoever was told an outcome has taken it. True: {@link #advance} is to follow, in a task of its own. */
   boolean ended(PendingOperation pending) {
-    if (queues.isEmpty()) return false;
     Queue queue = queues.get(pending.lane());
     if (queue == null) return false;
     queue.alone.remove(pending);
