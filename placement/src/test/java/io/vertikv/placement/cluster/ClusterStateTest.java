@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -289,5 +290,22 @@ class ClusterStateTest {
     for (PlacementConfig other : List.of(first.with(PlacementSetting.REPLICAS, 5), first.withLevels(List.of("room")),
         first.with(SchedulerName.SPLIT, false)))
       assertNotEquals(same, other);
+  }
+
+  @Test
+  void aFullRecordTakesNoNewStoreAndStillTheChangesOfItsOwn() {
+    ClusterState none = ClusterState.EMPTY;
+    TreeMap<Long, StoreRecord> stores = new TreeMap<>();
+    for (long id = 1; id <= ClusterState.STORES_MAX; id++) {
+      stores.put(id, new StoreRecord(id, "", new StoreAddresses("host" + id, "", ""), StoreLabels.NONE,
+          StoreLife.SERVING, false, false));
+    }
+    ClusterState full = new ClusterState(none.ids(), stores, none.config(), none.rules(), none.barriers(),
+        none.versions(), none.pins(), none.grows(), none.hold());
+    StoreAddresses other = new StoreAddresses("other", "", "");
+    assertEquals(new CommandResult.Refused("there are 10000 stores on record"),
+        full.apply(new ClusterCommand.PutStore(10_001, other, StoreLabels.NONE)).result());
+    assertEquals(other,
+        full.apply(new ClusterCommand.PutStore(1, other, StoreLabels.NONE)).state().stores().get(1L).addresses());
   }
 }

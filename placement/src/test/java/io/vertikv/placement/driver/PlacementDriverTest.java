@@ -465,4 +465,26 @@ class PlacementDriverTest {
     assertEquals(List.of(new ClusterCommand.PinBoundaries(List.of(Bytes.utf8("y")), true)),
         splits.wishes(cluster.view()));
   }
+
+  @Test
+  void aSchedulerWhoseProposalsAreRefusedHasHadItsTurnAfterFour() {
+    stores(4);
+    for (int id = 1; id <= 18; id++) driver.heard(loaded(id, 18, 1 + id % 3, 1), now);
+    for (long store = 1; store <= 4; store++) apply(new ClusterCommand.ChangeLife(store, StoreLife.SERVING));
+    driver.idsReserved(9_001, 1);
+    driver.tick(_ -> false, now + 1_000);
+    Map<Reason, Long> reasons = scheduler(SchedulerName.BALANCE_REGIONS).reasons();
+    assertEquals(4, reasons.get(Reason.NO_IDS), reasons.toString());
+  }
+
+  @Test
+  void aStoreThatIsForgottenBeforeItsTurnHasNoAffectedRegions() {
+    SmallCluster cluster = new SmallCluster(4);
+    cluster.region(1, 4);
+    AffectedRegions affected = new AffectedRegions(cluster.view(), new RollCalls());
+    affected.compare(cluster.view());
+    cluster.report(1, new RegionEpoch(1, 3), 101, PeerHealth.GOOD, voter(101, 1));
+    cluster.forget(4);
+    assertEquals(List.of(), affected.next(10, cluster.view()));
+  }
 }

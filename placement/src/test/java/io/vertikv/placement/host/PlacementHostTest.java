@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.placement.SmallCluster;
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.CommandOutcome;
 import io.vertikv.placement.cluster.CommandResult;
@@ -25,6 +26,7 @@ import io.vertikv.placement.topology.StoreState;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
+import io.vertikv.store.version.NodeVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -401,5 +403,19 @@ class PlacementHostTest {
     assertEquals(77, cluster.node(1).kept);
     cluster.seconds(30);
     assertEquals(Long.MAX_VALUE, cluster.node(1).kept);
+  }
+
+  @Test
+  void aStoreKnowsFromTheRecordThatRegionsCanMergeBeforeItHasSavedTheVersion() {
+    HostedCluster cluster = new HostedCluster(3);
+    cluster.node(2).version = new ClusterVersion(new NodeVersion("", Feature.NEWEST), 1);
+    cluster.start(2, "");
+    PlacementHost host = cluster.node(2).host;
+    assertFalse(host.canMerge());
+    SmallCluster upgraded = new SmallCluster(1);
+    upgraded.apply(new ClusterCommand.PutVersion(1, ClusterVersion.newest().node()));
+    upgraded.apply(new ClusterCommand.RaiseVersion(Versions.MERGES, new TreeSet<>(Set.of(1L))));
+    host.recorded(upgraded.state);
+    assertTrue(host.canMerge());
   }
 }

@@ -12,7 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.SmallCluster;
+import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.placement.cluster.PlacementSetting;
+import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.report.Leadership;
 import io.vertikv.placement.report.PeerHealth;
 import io.vertikv.placement.report.PeerRole;
@@ -21,6 +23,7 @@ import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
+import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.InFlight;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.store.bytes.Bytes;
@@ -548,5 +551,18 @@ class OperatorTableTest {
     assertEquals(OperatorStatus.TARGET_LOST, move.status());
     cluster.set(PlacementSetting.REPLICAS, 2);
     assertNull(cluster.stores.get(4));
+  }
+
+  @Test
+  void aStoreThatHasNotReportedTakesTheStandardNumberOfReplicasAtOnce() {
+    cluster.apply(new ClusterCommand.PutStore(7, new StoreAddresses("host7", "", ""), StoreLabels.NONE));
+    for (long id = 1; id <= PlacementSetting.STORE_ADDING_MAX.standard(); id++) {
+      cluster.region(id, 1, 2);
+      assertNull(operators.takesNone(cluster.stores.get(7), cluster.state.config(), cluster.now));
+      cluster.add(id, OperatorKind.ADMIN, new OperatorGoal.AddReplica(7, false));
+    }
+    assertEquals(Reason.ADDING_LIMIT, operators.takesNone(cluster.stores.get(7), cluster.state.config(), cluster.now));
+    assertEquals(PlacementSetting.STORE_ADDING_MAX.standard(),
+        operators.tick(cluster.state.config(), cluster.now).size());
   }
 }

@@ -13,6 +13,8 @@ import io.vertikv.store.group.Succession;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeadingStoreChoiceTest {
   private final SmallCluster cluster = new SmallCluster(3);
@@ -45,5 +47,22 @@ class LeadingStoreChoiceTest {
     choice.transferred(1, 1);
     assertEquals(1, leading());
     assertFalse(choice.isTransferred(region));
+  }
+
+  @Test
+  void aTransferOfARegionThatIsGoneIsForgotten() {
+    choice.transferred(1, 2);
+    choice.forgetEndedTransfers(cluster.view());
+    assertFalse(choice.isTransferred(cluster.region(1, 2, 1, 3)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "2, false"})
+  void aTransferThatHasEndedIsRememberedOnlyIfItHasSucceeded(long toStore, boolean remembered) {
+    RegionEntry region = cluster.region(1, 1, 2, 3);
+    choice.transferred(1, toStore);
+    choice.forgetEndedTransfers(cluster.view());
+    cluster.report(1, new RegionEpoch(1, 2), 100 + toStore, PeerHealth.GOOD, SmallCluster.peers(region));
+    assertEquals(remembered, choice.isTransferred(cluster.regions.get(1)));
   }
 }

@@ -296,4 +296,46 @@ class ObstacleSurveyTest {
     cluster.hear(4, 1000 * SmallCluster.GIB, 0, 1);
     assertEquals(List.of(), obstaclesToBalance());
   }
+
+  @ParameterizedTest
+  @CsvSource({"STORE_LAGS, 60000", "REPLICA_LAGS, 60000", "PLACEMENT_VOTE, 60000", "STALE_REPLICAS, 60000",
+      "LOW_SPACE, 10000"})
+  void aCauseThatIsPartOfEveryMoveIsReportedLater(ObstacleCause cause, long millis) {
+    assertEquals(millis, cause.patienceMillis());
+  }
+
+  @Test
+  void removalsThatHaveTimedOutAreStillNamedAfterTheirStoreIsForgotten() {
+    start(4);
+    cluster.region(1, 1, 2, 3, 4);
+    afterTwoTimeouts(OperatorKind.REPLICA, new OperatorGoal.RemoveReplica(4));
+    cluster.report(1, LATER, 101, PeerHealth.GOOD, voter(101, 1), voter(102, 2), voter(103, 3));
+    cluster.forget(4);
+    ObstacleTally later = new ObstacleTally();
+    new FailingOperators(cluster.view()).addTo(later);
+    assertEquals(List.of(PlacementTask.REPAIR), later.sums().keySet().stream().map(each -> each.task()).toList());
+  }
+
+  /** A survey takes several ticks. */
+  @Test
+  void aStoreThatIsForgottenDuringASurveyLacksNoReplicas() {
+    start(4);
+    cluster.hear(4, 1000 * SmallCluster.GIB, 0, 1);
+    for (int id = 1; id <= 8; id++) cluster.region(id, 1, 2, 3);
+    BalanceObstacles balance = new BalanceObstacles(cluster.view(), tally);
+    cluster.forget(4);
+    balance.survey(cluster.view());
+    assertEquals(List.of(), texts());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFullStoreThatIsForgottenDuringASurveyIsNamedWithoutItsSpace(boolean returns) {
+    start(4);
+    cluster.hear(4, 1000 * SmallCluster.GIB, 0, 1);
+    obstaclesToBalance();
+    cluster.forget(4);
+    if (returns) cluster.region(9, 1, 2, 4);
+    assertTrue(texts().getFirst().endsWith("store 4 has too little free disk space."), texts().toString());
+  }
 }

@@ -643,4 +643,99 @@ class SchedulersTest {
     cluster.heard(cluster.report(1, new RegionEpoch(1, 2), 104, PeerHealth.GOOD, peers(cluster.regions.get(1))));
     assertEquals(0, cluster.operators.timedOutEvictions(1, 2), "after a success");
   }
+
+  @Test
+  void theRestOfASlotsTransfersEndsWhenTheTargetIsForgotten() {
+    List<RegionEntry> slot = List.of(cluster.region(1, 1, 2, 3), cluster.region(2, 1, 2, 3));
+    DecidedTransfers transfers = new DecidedTransfers(OperatorKind.LEADER);
+    transfers.begin(new SlotLeaderMoves.Move(slot, cluster.stores.get(4)), "test");
+    cluster.forget(4);
+    assertNull(transfers.next(cluster.view()));
+  }
+
+  @Test
+  void noReplicaFollowsItsSlotFromAStoreThatIsForgotten() {
+    BalanceRegions balance = new BalanceRegions();
+    long from = ((OperatorGoal.ReplaceReplica) followerOfFirstMove(balance).wish()).fromStore();
+    for (long id = 1; id <= 12; id++) {
+      long region = id;
+      RegionPeer[] rest = LongStream.rangeClosed(1, 4).filter(store -> store != from)
+          .mapToObj(store -> SmallCluster.voter(100 * region + store, store)).toArray(RegionPeer[]::new);
+      cluster.report(id, new RegionEpoch(1, 3), rest[0].id(), PeerHealth.GOOD, rest);
+    }
+    cluster.forget(from);
+    assertNull(cluster.stores.get(from));
+    assertNull(wish(balance));
+  }
+
+  @Test
+  void gatheredLeadersAreNotSaidToSpreadSoonWithoutBothACauseAndATime() {
+    for (Optional<SpreadCause> cause : List.of(Optional.<SpreadCause>empty(), Optional.of(SpreadCause.LOOPS))) {
+      String text = new LayoutStatus(new Succession.Plan(1, 2), 0, cause, OptionalLong.empty(), 60_000).text();
+      assertTrue(text.contains("They spread after 60 s of overload"), text);
+    }
+  }
+
+  @Test
+  void aRegionThatWasMovedByHandStaysWhenItsSlotIsRelieved() {
+    cluster.slots = _ -> 1;
+    RegionEntry moved = cluster.region(1, 1, 2, 3);
+    RegionEntry other = cluster.region(2, 1, 2, 3);
+    cluster.view().layout().transferred(1, 1);
+    SlotLeaderMoves moves = new SlotLeaderMoves(cluster.view(), cluster.view().stores());
+    assertEquals(List.of(), moves.forLoad(moved, cluster.stores.get(1)));
+    assertEquals(List.of(other), moves.forLoad(other, cluster.stores.get(1)));
+  }
+
+  @Test
+  void aDividedSlotIsForgottenWhenItsKeyLiesInAGap() {
+    cluster.slots = _ -> 1;
+    cluster.region(1, 1, 2, 3);
+    RegionEntry last = cluster.region(2, 2, 1, 3);
+    DividedSlots divided = new DividedSlots();
+    assertEquals(2, divided.next(cluster.view()).size());
+    cluster.slots = _ -> RegionSlots.NO_SLOT;
+    RegionDescriptor right = new RegionDescriptor(2, Bytes.utf8("cc"), Bytes.utf8("d"), new RegionEpoch(2, 1),
+        last.peers());
+    cluster.admit(new RegionReport(right, new Leadership(202, 1), RegionSize.EMPTY, RegionFlow.NONE, PeerHealth.GOOD));
+    cluster.pass(1_000);
+    assertEquals(List.of(), divided.next(cluster.view()));
+  }
+
+  @Test
+  void aDividedSlotIsForgottenWhenItsRegionsNeighboursAreOfOtherSlots() {
+    cluster.slots = region -> region.id() == 1 ? 1 : region.epoch().version() == 1 ? 2 : 3;
+    cluster.region(1, 1, 2, 3);
+    RegionEntry first = cluster.region(2, 1, 2, 3);
+    cluster.region(3, 2, 1, 3);
+    DividedSlots divided = new DividedSlots();
+    assertEquals(2, divided.next(cluster.view()).size());
+    growToTheEnd(first);
+    assertEquals(List.of(), divided.next(cluster.view()));
+  }
+
+  @Test
+  void storesStandApartOnlyByTheLevelsThatAreAskedFor() {
+    for (long id = 1; id <= 4; id++) cluster.store(id, StoreLabels.of("zone", "z" + id));
+    assertTrue(cluster.view().placesDiffer(List.of("zone")));
+    assertFalse(cluster.view().placesDiffer(List.of()));
+  }
+
+  @Test
+  void aReplicaIsNotComparedWithItself() {
+    for (long id = 1; id <= 4; id++) cluster.store(id, StoreLabels.of("zone", "z" + id));
+    Targets targets = new Targets(cluster.view(), tally, SchedulerName.REPLICA_REPAIR);
+    RegionEntry region = cluster.region(1, 1, 2, 3);
+    assertEquals(targets.isolation(cluster.stores.get(4), cluster.region(2, 1, 3), 1, List.of("zone")),
+        targets.isolation(cluster.stores.get(2), region, 1, List.of("zone")));
+  }
+
+  @Test
+  void noReplicaMovesForIsolationWhileOneLags() {
+    for (long id = 1; id <= 4; id++) cluster.store(id, StoreLabels.of("zone", id == 2 ? "z1" : "z" + id));
+    RegionEntry region = cluster.region(1, 1, 2, 3);
+    assertInstanceOf(OperatorGoal.ReplaceReplica.class, wish(new ReplicaRepair(), region));
+    assertNull(wish(new ReplicaRepair(),
+        cluster.report(1, region.epoch(), 101, new PeerHealth(List.of(), List.of(103L)), peers(region))));
+  }
 }

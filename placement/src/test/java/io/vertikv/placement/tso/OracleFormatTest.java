@@ -151,4 +151,10 @@ class OracleFormatTest {
     new ScriptedGroup(1).store(1).timestampServer().asked(2, hex("03 07 01"), answer -> said[0] = answer);
     assertEquals(new TimestampWire.Answer.Refused("timestamp message of version 7"), TimestampWire.answer(said[0]));
   }
+
+  @Test
+  void anEntryOrAnswerOfAnUnknownKindIsRefused() {
+    assertThrows(MalformedBytes.class, () -> PlacementEntry.decode(hex("02 7f")));
+    assertThrows(MalformedBytes.class, () -> TimestampWire.answer(hex("02 7f")));
+  }
 }
