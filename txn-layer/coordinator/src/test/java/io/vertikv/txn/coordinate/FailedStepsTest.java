@@ -4,6 +4,7 @@ import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.put;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
@@ -30,6 +32,7 @@ import io.vertikv.txn.route.Note;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,6 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -283,6 +287,88 @@ class FailedStepsTest {
     assertNull(failureOf(other));
     regions.deliverDelayed();
     assertNull(failureOf(both));
+    assertBothAreFreeWith("0+");
+  }
+
+  @Test
+  void theRegionsOfAVeryLargeTransactionGetTheirPrewritesInTurn() {
+    byte[] value = new byte[4 << 20];
+    TestOperation large = start(null, tx -> {
+      // Values that it has replaced count too, and keep the test quick.
+      for (int i = 0; i < 33; i++) {
+        tx.put(bytes("b" + i), value);
+        tx.put(bytes("b" + i), bytes("small"));
+      }
+      return appendToBoth(tx);
+    }, "a", "z");
+    regions.delay("Prewrite");
+    assertEquals(1, Collections.frequency(regions.steps, "Prewrite"));
+    regions.deliverDelayed();
+    assertNull(failureOf(large));
+    assertEquals(2, Collections.frequency(regions.steps, "Prewrite"));
+    assertBothAreFreeWith("0+");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void membersWaitForTheNextBatchWhenOneHasWrittenOrComputedMuch(boolean writes) {
+    List<Tx> batches = new ArrayList<>();
+    Lane lane = new Lane();
+    List<TestOperation> members = IntStream.range(0, 8).mapToObj(_ -> start(lane, tx -> {
+      if (!batches.contains(tx)) batches.add(tx);
+      if (writes) tx.put(bytes("b"), new byte[200 << 10]);
+      else tx.execution().spend(3_000);
+      return appendToBoth(tx);
+    }, "a", "b", "z")).toList();
+    for (TestOperation member : members) assertNull(failureOf(member));
+    assertEquals(2, batches.size());
+    assertBothAreFreeWith("0++++++++");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, false", "a, true", "z, false", "z, true"})
+  void theMembersOfALateRoundAllRunOnceInTheirOrder(String lateKey, boolean locks) {
+    if (locks) regions.coordinator.contention().lost(List.of(Bytes.utf8("a"), Bytes.utf8("z")));
+    regions.silence(lateKey);
+    Lane lane = new Lane();
+    List<TestOperation> members = new ArrayList<>(List.of(write(lane)));
+    TestOperation reader = new TestOperation(Mode.READ, lane, tx -> text(tx.get(bytes("a")))) {
+      @Override
+      public void keys(Consumer<byte[]> each) { Stream.of("a", "z").forEach(key -> each.accept(bytes(key))); }
+    };
+    regions.coordinator.run(reader, _ -> reader.completed());
+    for (int i = 0; i < 8; i++) members.add(write(new Lane()));
+    regions.replicas.loop.elapse(1_000);
+    regions.deliverDelayed();
+    for (TestOperation member : members) assertNull(failureOf(member));
+    assertNull(failureOf(reader));
+    assertTrue(reader.result.toString().startsWith("0+"), "it follows its pipeline's write");
+    assertBothAreFreeWith("0" + "+".repeat(9));
+  }
+
+  @Test
+  void aMemberThatNeedsNoSilentRegionEndsWhileTheOthersWaitForALock() {
+    regions.coordinator.contention().lost(List.of(Bytes.utf8("a"), Bytes.utf8("z"), Bytes.utf8("y")));
+    regions.silence("z");
+    TestOperation first = start(null, tx -> text(tx.get(bytes("z"))), "z");
+    TestOperation second = start(null, tx -> text(tx.get(bytes("z"))), "z", "a");
+    TestOperation free = read(null);
+    assertNull(failureOf(free));
+    assertFalse(first.isDone() || second.isDone());
+    regions.deliverDelayed();
+    assertNull(failureOf(first));
+    assertNull(failureOf(second));
+    assertBothAreFreeWith("0");
+  }
+
+  @Test
+  void aLockOfALateUnitThatOnlySomeMembersFollowByAnotherIsWaitedFor() {
+    regions.coordinator.contention().lost(List.of(Bytes.utf8("a"), Bytes.utf8("z")));
+    regions.silence("a");
+    List<TestOperation> members = List.of(write(null), read(null));
+    regions.replicas.loop.elapse(1_000);
+    regions.deliverDelayed();
+    for (TestOperation member : members) assertNull(failureOf(member));
     assertBothAreFreeWith("0+");
   }
 }

@@ -85,4 +85,20 @@ class HandoversTest implements RegionGateway {
   void aHandoverEndsBeforeAMemberThatReadsThePast() {
     assertEquals(1, membersOfFirstHandover(Stream.of(new Write(1, 0), new Write(1, 7), new Write(1, 0))));
   }
+
+  @ParameterizedTest
+  @CsvSource({"30, 1", "100000, 0"})
+  void aLoneWriterGoesToTheCollectorOnlyWhileTheBatchesHereAreSmall(int clients, int handovers) {
+    RouteCache routes = new RouteCache();
+    byte[] border = {'m'};
+    routes.put(List.of(new RegionRoute(2, new KeyRange(new byte[0], border), RegionEpoch.FIRST, 2, List.of(1L, 2L, 3L)),
+        new RegionRoute(3, new KeyRange(border, new byte[0]), RegionEpoch.FIRST, 3, List.of(1L, 2L, 3L))));
+    Coordinator coordinator = new Coordinator(new Coordinator.Environment(loop, this, routes, new SingleKeys(), null,
+        new ReadTimestamps(), ClusterVersion.newest()), new SplittableRandom(1), 1, new TransactionCounters());
+    coordinator.handOverFrom(1, _ -> null, new NearStores());
+    coordinator.claims().clients.set(clients);
+    coordinator.run(new Write(1, 0), _ -> {});
+    loop.elapse(1);
+    assertEquals(handovers, sent.stream().filter(Handover.class::isInstance).count());
+  }
 }

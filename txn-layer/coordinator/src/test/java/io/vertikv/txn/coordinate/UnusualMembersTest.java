@@ -152,4 +152,18 @@ class UnusualMembersTest {
     writers.forEach(this::result);
     assertEquals("++++", at("b0", TestOperation.get("b0")));
   }
+
+  /** A shared batch gives its members eight further readings. */
+  @Test
+  void aChainOfKeysIsFollowedToItsEndAroundTheLimitOfReadings() {
+    for (int length = 6; length <= 10; length++) {
+      String chain = "c" + length + "/";
+      for (int i = 0; i < length; i++) at(chain, put(chain + i, chain + (i + 1)));
+      assertEquals(chain + length, result(start(0, Set.of(), tx -> {
+        byte[] key = bytes(chain + 0);
+        for (byte[] next = tx.get(key); next != null; next = tx.get(key)) key = next;
+        return text(key);
+      })));
+    }
+  }
 }

@@ -23,6 +23,7 @@ import io.vertikv.txn.region.CountedReplica;
 import io.vertikv.txn.region.RangeDigest;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.SharedLease;
+import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.route.RouteTime;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
@@ -374,5 +375,24 @@ class CounterSurveyTest implements Transport {
     time.settle();
     assertEquals(6, sums.counter(0));
     assertEquals(List.of(), sums.gaps());
+  }
+
+  @Test
+  void anEstimateEndsWithNothingIfNoStoreAnswers() {
+    regions(16);
+    silent.addAll(STORES);
+    CounterServer blocked = new CounterServer(1, loop, this,
+        List.of(new OfLoop(new VirtualRegionLoop(), new LeaderTotals(), List.of())));
+    servers.put(1L, blocked);
+    survey().estimate(found -> sums = found);
+    time.pass(10_000);
+    assertEquals(0, sums.counter(0));
+    assertEquals(2, requests);
+
+    sums = null;
+    survey().sum(range(0, regions), 0, found -> sums = found);
+    time.pass(10_000);
+    assertEquals(List.of(range(0, regions)), sums.gaps());
+    assertEquals(4, requests);
   }
 }

@@ -2,6 +2,7 @@ package io.vertikv.txn.fanout;
 
 import static io.vertikv.txn.fanout.FanOutTest.range;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
@@ -138,4 +139,7 @@ class StoreSurveyTest {
     answer(3);
     assertEquals(List.of(new Ended(Set.of(1L, 2L, 3L), List.of())), ended);
   }
+
+  @Test
+  void nothingIsProvenOfAKeyOutsideTheSections() { assertFalse(new StoreSurvey.Proof(List.of()).isProven(-1)); }
 }

@@ -9,13 +9,18 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
+import io.vertikv.txn.Direction;
 import io.vertikv.txn.MapTx;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
+import io.vertikv.txn.action.Action;
+import io.vertikv.txn.action.NamedLockStep;
+import io.vertikv.txn.action.ReadRange;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.split.KeyUnits;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -95,5 +100,13 @@ class ActionOperationTest {
     assertThrows(MalformedBytes.class, () -> ActionOperation.read(new ByteReader(sent), NO_PLACE));
     ByteReader empty = new ByteReader(new byte[0]);
     assertFalse(ActionOperation.isNext(empty) || Handover.isNext(empty) || ReplicationOperation.isNext(empty));
+  }
+
+  @Test
+  void aRangeReadAndAStepOfANamedLockNameNoKey() {
+    ReadRange range = new ReadRange(NO_PLACE, 0, new ReadRange.Query(KeyRange.prefix(KEY), Direction.FORWARD, 1), KEY);
+    List<byte[]> named = new ArrayList<>();
+    for (Action step : List.of(range, new NamedLockStep(null))) new ActionOperation(step, _ -> {}).keys(named::add);
+    assertEquals(List.of(), named);
   }
 }

@@ -65,4 +65,10 @@ class HandoverTest {
   void anOutcomeThatDoesNotFitItsHandoverIsRefused(String outcome) {
     assertThrows(MalformedBytes.class, () -> of(1, true).recall(HexFormat.of().parseHex(outcome)));
   }
+
+  @Test
+  void aHandoverWithoutMembersIsLoggedAsAnInquiry() {
+    assertEquals("Inquiry", of(0, true).toString());
+    assertEquals("2 operations for another coordinator", of(2, true).toString());
+  }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.action.QuietRows;
+import io.vertikv.txn.region.VirtualRegionLoop;
+import io.vertikv.txn.route.LocalReplica;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -78,5 +80,15 @@ class QuietReadWireTest {
     QuietReadRequest.Part part = new QuietReadRequest.Part(5, Collections.nCopies(QuietReadRequest.KEYS_MAX + 1, KEY));
     byte[] request = new QuietReadRequest(0, List.of(part)).encode();
     assertThrows(MalformedBytes.class, () -> QuietReadRequest.decode(request));
+  }
+
+  @Test
+  void aRegionWithoutAReplicaOrWithoutSharedRowsIsLeftOutOfTheAnswer() {
+    LocalReplica bare = new LocalReplica(2, 1, null, null, null, null, null);
+    QuietReadServer server = new QuietReadServer(new VirtualRegionLoop(), null, id -> id == 2 ? bare : null, null);
+    List<byte[]> keys = List.of(new byte[]{'a'});
+    QuietReadRequest request = new QuietReadRequest(0,
+        List.of(new QuietReadRequest.Part(2, keys), new QuietReadRequest.Part(3, keys)));
+    assertEquals(List.of(), server.read(request).parts());
   }
 }
