@@ -19,6 +19,7 @@ import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.execute.tx.WorkBudget;
@@ -396,5 +397,22 @@ class OffLoopRunTest {
     assertTrue(transaction.bytes() < 10_000);
     result(script);
     assertTrue(transaction.bytes() >= 10_000);
+  }
+
+  @Test
+  void aScriptBeginsAgainIfAReadingThatFailsInOneRegionShowsAChangeInAnother() {
+    Script script = start(Mode.READ, tx -> {
+      compute(tx, 1);
+      String first = text(tx.get(bytes("a")));
+      compute(tx, 500);
+      tx.prefetch(List.of(new SingleKeys().record(bytes("a"), bytes("row")), bytes("y")));
+      return first;
+    });
+    loop.elapse(200);
+    result(submit("a", put("a", "1")));
+    List<RegionFailure> faults = new ArrayList<>(List.of(new RegionFailure.Unavailable("no leader")));
+    regions.faults = (_, key) -> key.equals("y") && !faults.isEmpty() ? faults.removeFirst() : null;
+    assertEquals("1", result(script));
+    assertEquals(List.of(), faults);
   }
 }

@@ -6,6 +6,7 @@ import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -191,5 +192,23 @@ class OpenTransactionTest {
     });
     assertNull(commit(begin(scan)));
     assertEquals("found", scan.result);
+  }
+
+  @Test
+  void aReaderGivesUpWhenItsChecksAreRefusedForTheSettingsUntilItsTimeIsOver() {
+    OpenTransaction reader = begin(get("a"), get("n"));
+    regions.faults = (_, _) -> OTHER_SETTINGS;
+    long sinceNanos = regions.replicas.loop.nanoTime();
+    assertNotNull(commit(reader));
+    assertTrue(regions.replicas.loop.nanoTime() - sinceNanos >= DividedRegion.PATIENCE_NANOS);
+  }
+
+  @Test
+  void aReaderDoesNotCommitIfOneRegionShowsAChangeAndAnotherHasNoLeader() {
+    OpenTransaction reader = begin(get("a"), get("n"));
+    regions.leader.run(put("a", "1"));
+    RegionFailure noLeader = new RegionFailure.Unavailable("no leader");
+    regions.faults = (_, key) -> key.equals("n") ? noLeader : null;
+    assertEquals(noLeader, commit(reader));
   }
 }

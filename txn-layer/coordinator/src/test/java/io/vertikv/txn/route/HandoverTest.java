@@ -67,8 +67,9 @@ class HandoverTest {
   }
 
   @Test
-  void aHandoverWithoutMembersIsLoggedAsAnInquiry() {
+  void anInquiryIsNotLoggedAsItsMember() {
     assertEquals("Inquiry", of(0, true).toString());
+    assertEquals("Inquiry", of(1, true).inquiry(0, _ -> {}).toString());
     assertEquals("2 operations for another coordinator", of(2, true).toString());
   }
 }
