@@ -22,7 +22,8 @@ import java.util.function.Consumer;
  * </pre>
  */
 final class ApplyFeed {
-  private record Task(long lastIndex, long bytes) {}
+  /** @param toReport the entries, if a membership is among them and no {@link Recorder} reports it */
+  private record Task(long lastIndex, long bytes, List<LogEntry> toReport) {}
 
   private final long group;
   private final GroupHost host;
@@ -32,7 +33,8 @@ final class ApplyFeed {
   private final HeldEntries held;
   private final ArrayDeque<Task> underWay = new ArrayDeque<>();
   private final Consumer<List<LogEntry>> recorded;
-  private final ApplyTarget recorder = new Recorder();
+  /** Null: the worker records each membership in the write that applies it. */
+  private final ApplyTarget recorder;
   private final Runnable replayStopped;
   private long bytesUnderWay;
   private long committed;
@@ -59,6 +61,7 @@ final class ApplyFeed {
       Consumer<List<LogEntry>> recorded, Runnable replayStopped) {
     this.replayStopped = replayStopped;
     this.recorded = recorded;
+    recorder = machine.submitsAsGroup() ? null : new Recorder();
     this.group = group;
     this.host = host;
     this.listener = machine.listener();
@@ -116,7 +119,11 @@ final class ApplyFeed {
 
   void applied(long index) {
     applied = index;
-    while (!underWay.isEmpty() && underWay.peekFirst().lastIndex <= index) bytesUnderWay -= underWay.poll().bytes;
+    while (!underWay.isEmpty() && underWay.peekFirst().lastIndex <= index) {
+      Task task = underWay.poll();
+      bytesUnderWay -= task.bytes;
+      if (!task.toReport.isEmpty()) recorded.accept(task.toReport);
+    }
     feed();
   }
 
@@ -188,7 +195,7 @@ final class ApplyFeed {
     handed = last;
     aloneUntil = last;
     // Read piece by piece by the worker: nothing of it is in memory now.
-    underWay.add(new Task(last, 0));
+    underWay.add(new Task(last, 0, List.of()));
     host.apply().replay(new Replayer(last, committedTerm(last + 1)), host.loop(), log, first, last);
   }
 
@@ -229,8 +236,9 @@ final class ApplyFeed {
   private void hand(List<LogEntry> entries, long bytes) {
     handed += entries.size();
     bytesUnderWay += bytes;
-    underWay.add(new Task(handed, bytes));
-    if (GroupRecord.concerns(entries)) host.apply().submit(recorder, host.loop(), entries);
+    boolean hasMemberships = GroupRecord.concerns(entries);
+    underWay.add(new Task(handed, bytes, hasMemberships && recorder == null ? entries : List.of()));
+    if (hasMemberships && recorder != null) host.apply().submit(recorder, host.loop(), entries);
     listener.apply(entries);
     // Elections and changes of membership wait for theirs.
     for (int i = 0; i < entries.size(); i++) if (entries.get(i).kind() != EntryKind.COMMAND) hurry();

@@ -177,7 +177,7 @@ public final class ApplyWorker {
     submit(0, target, loop, entries);
   }
 
-  /** Submits the entries of a group, which get {@link ApplyMarks} and may be postponed. */
+  /** Submits the entries of a group, which get {@link ApplyMarks} and may be postponed. Its {@link GroupRecord} is written with them. */
   public void submit(long group, ApplyTarget target, Loop loop, List<LogEntry> entries) {
     queue.offer(new Applied(group, target, loop, entries));
     long bytesMax = mayExtend ? behind.extendedBytesMax() : behind.bytesMax();
@@ -365,9 +365,13 @@ public final class ApplyWorker {
   }
 
   private Postponement apply(Applied task, List<LogEntry> entries) {
-    if (task.group() != 0) return task.target().applyOrPostpone(entries, batch);
-    task.target().apply(entries, batch);
-    return null;
+    if (task.group() == 0) {
+      task.target().apply(entries, batch);
+      return null;
+    }
+    Postponement postponement = task.target().applyOrPostpone(entries, batch);
+    GroupRecord.put(task.group(), postponement == null ? entries : entries.subList(0, postponement.applied()), batch);
+    return postponement;
   }
 
   /** True if the task must wait for a postponed entry of its group. It is then kept until {@link #resume}. */
@@ -419,10 +423,7 @@ public final class ApplyWorker {
       }
       entries.add(applied);
     }
-    if (!entries.isEmpty()) {
-      GroupRecord.put(log.id(), entries, batch);
-      applyOrKeep(new Applied(log.id(), task.target(), task.loop(), entries));
-    }
+    if (!entries.isEmpty()) applyOrKeep(new Applied(log.id(), task.target(), task.loop(), entries));
     if (stop != null) {
       Applied stopped = new Applied(log.id(), new Stopped(task.target()), task.loop(), List.of(stop));
       if (!keeps(log.id(), stopped)) done.add(stopped);

@@ -95,9 +95,15 @@ public final class RaftGroup implements AckTarget {
   /**
    * The replicated state machine.
    *
-   * @param appliedIndex what it holds durably
+   * @param appliedIndex   what it holds durably
+   * @param submitsAsGroup its listener gives all entries to the {@link ApplyWorker} under the group's id
    */
-  public record Machine(GroupListener listener, ApplyTarget target, SnapshotPort snapshots, long appliedIndex) {}
+  public record Machine(GroupListener listener, ApplyTarget target, SnapshotPort snapshots, long appliedIndex,
+      boolean submitsAsGroup) {
+    public Machine(GroupListener listener, ApplyTarget target, SnapshotPort snapshots, long appliedIndex) {
+      this(listener, target, snapshots, appliedIndex, false);
+    }
+  }
 
   /**
    * What a peer lacks.

@@ -7,11 +7,17 @@ import io.vertikv.proof.doubles.engine.MemoryEngine;
 import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
+import io.vertikv.raft.membership.Attachment;
+import io.vertikv.raft.membership.Membership;
+import io.vertikv.raft.membership.MembershipPayload;
+import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.entry.EntryBytes;
+import io.vertikv.store.group.entry.EntryCodec;
+import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.LostPeers;
 import io.vertikv.store.loop.SerialWork;
 import io.vertikv.store.raftlog.LogOperation;
@@ -28,6 +34,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An entry that needs long work holds up its own group, and no other. */
 class PostponementTest {
@@ -137,6 +145,31 @@ class PostponementTest {
     assertApplied("1:[2]", "1:[3, 4]");
     lanes.run(PREPARE);
     assertApplied("1:[5]", "1 stops at 6");
+  }
+
+  /** A snapshot has the recorded membership, and must not name a peer that joins after its index. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aMembershipBehindAPostponedEntryIsRecordedWhenItIsApplied(boolean isReplayed) throws IOException {
+    Membership joined = Membership.of(PeerSet.of(1, 2, 3), PeerSet.of(4));
+    EntryBytes command = new EntryBytes(Bytes.utf8("entry"));
+    List<LogEntry> entries = List.of(new LogEntry(1, 1, EntryKind.COMMAND, command),
+        new LogEntry(2, 1, EntryKind.COMMAND, command),
+        new LogEntry(3, 1, EntryKind.MEMBERSHIP, new MembershipPayload(joined, Attachment.NONE)));
+    Group slow = new Group(1, 2L);
+    if (isReplayed) {
+      SegmentedLog log = SegmentedLog.open(new SimLogDevice(new SplittableRandom(1)), RaftLogConfig.defaults());
+      log.write(
+          List.of(new LogOperation.Append(1, Optional.empty(), entries.stream().map(EntryCodec::stored).toList())));
+      worker.replay(slow, loop, new ApplyWorker.Past(log.group(1), LostPeers.NONE), 1, 3);
+    } else {
+      worker.submit(1, slow, loop, entries);
+    }
+    assertApplied("1:[1]");
+    assertEquals(Optional.empty(), GroupRecord.membership(engine, 1));
+    lanes.run(PREPARE);
+    assertApplied("1:[2, 3]");
+    assertEquals(Optional.of(joined), GroupRecord.membership(engine, 1));
   }
 
   @Test

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who takes part in a group and where they live, as the engine remembers it: written when a membership is applied, in the
- * same write as the applied index or in an earlier one. (Earlier does no harm: the entry is committed and in the log, so it
- * would hold after the restart all the same.)
+ * Who takes part in a group and where they live, as the engine remembers it. A region's record is in the same write as the applied
+ * index: a new peer that started from a snapshot with a later membership could meet a split in which it has no part. The placement
+ * group's may be in an earlier write, which does no harm, because the entry is committed.
  *
  * <pre>
  * META g | group u64 | 01      membership as in the log ({@link MembershipCodec})

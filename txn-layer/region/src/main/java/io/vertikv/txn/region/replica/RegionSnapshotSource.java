@@ -19,9 +19,6 @@ import io.vertikv.txn.region.apply.AppliedState;
  * A region's replica as what a snapshot is made of: the newest versions and replaced ones of its keys, its reminders, and its
  * records in META. The membership in the point is that of a log entry: with the addresses attached.
  *
- * <p>The membership may be one that follows the applied index closely ({@link GroupRecord} is written ahead of it); it is
- * committed, so whoever starts from the point only learns of it early.
- *
  * @param region    its range and epoch before they first changed; its membership holds until another one is applied
  * @param addresses where its founders live
  */
