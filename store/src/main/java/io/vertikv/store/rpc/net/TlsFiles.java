@@ -100,7 +100,7 @@ public record TlsFiles(Path certificate, Path key, Optional<Path> authority, boo
       try {
         return (X509KeyManager) identity().getKeyManagerFactory(vertx).getKeyManagers()[0];
       } catch (VertxException unreadable) {
-        // It is not made the cause, because a node reports only the innermost one.
+        // Vert.x's exception is not made the cause, because a node reports only the innermost one.
         KeyException refusal = new KeyException(USABLE_KEYS + ": " + unreadable.getMessage());
         refusal.addSuppressed(unreadable);
         throw refusal;

@@ -233,7 +233,7 @@ class RocksDiscardTest {
     }
   }
 
-  /** The table is in the last level, and nobody has found its damage before the compaction reads it. */
+  /** The table is in the last level, and no read has found its damage before the compaction reads it. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Tag("slow")

@@ -181,7 +181,7 @@ class RocksTombstonesTest {
     }
   }
 
-  /** An export has nobody to report to. */
+  /** An export has no listener for damage. */
   @Test
   void aScanGivesUpAmongDeletionsLikeOtherReads() throws RocksDBException {
     try (BareDatabase bare = new BareDatabase(folder, RocksConfig.defaults(64 << 20), false);

@@ -37,7 +37,7 @@ final class Member {
   static final int POSTPONEMENTS_MAX = 5;
   /** After so many, it avoids the next such loss: see {@link #mayOutliveReads} and {@link #awaitsExpiryWithin}. */
   private static final int EXPIRED_ATTEMPTS_MAX = 2;
-  /** It keeps other writers from its keys while it waits for an expiry. */
+  /** A member keeps other writers from its keys while it waits for an expiry. */
   private static final long EXPIRY_WAIT_MILLIS_MAX = 1_000;
   private static final int BREAKABLE_LOSSES_MAX = 8;
   /** One attempt of a script, or of any run off the loop, may outlast all patience, so time alone does not end it. */
