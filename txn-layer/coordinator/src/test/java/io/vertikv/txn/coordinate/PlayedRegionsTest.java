@@ -65,6 +65,7 @@ class PlayedRegionsTest implements RegionGateway {
   private static final SingleKeys UNITS = new SingleKeys();
   private static final TransactionId ID = new TransactionId(1, 1);
   private static final RegionFailure FULL = new RegionFailure.DiskFull("no room");
+  private static final KeyRange FLUSHED = new KeyRange(new byte[0], new byte[]{-1});
   private static final byte[] KEY = bytes("a");
   private static final int MIB = 1 << 20;
 
@@ -193,7 +194,7 @@ class PlayedRegionsTest implements RegionGateway {
       return null;
     };
     assertEquals(FULL, failureOf(tx -> {
-      tx.region().deleteRange(KeyRange.ALL);
+      tx.region().deleteRange(FLUSHED);
       return "OK";
     }));
     assertEquals(List.of(closedSince), steps.stream().filter(Prewrite.class::isInstance)
@@ -359,7 +360,7 @@ class PlayedRegionsTest implements RegionGateway {
       return null;
     };
     assertEquals(FULL, failureOf(tx -> {
-      tx.region().deleteRange(KeyRange.ALL);
+      tx.region().deleteRange(FLUSHED);
       return "OK";
     }));
   }
