@@ -24,9 +24,9 @@ import io.vertikv.txn.region.execute.tx.WorkBudget;
 import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -373,7 +373,7 @@ class ExpiringBatchTest {
     List<String> keys = staggeredKeys();
     TestOperation block = start(Mode.WRITE, Set.of(), tx -> writeCountOfLiving(tx, keys),
         IntStream.range(0, 300).mapToObj(i -> "b" + i).toArray(String[]::new));
-    long attemptMillis = TimeUnit.NANOSECONDS.toMillis(DividedRegion.PATIENCE_NANOS * 11 / 20);
+    long attemptMillis = Duration.ofNanos(DividedRegion.PATIENCE_NANOS).toMillis() * 11 / 20;
     for (int attempt = 0; attempt < 2; attempt++) delayNextPrewrites(attemptMillis);
     result(block);
   }
