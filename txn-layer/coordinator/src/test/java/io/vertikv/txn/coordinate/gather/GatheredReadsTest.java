@@ -376,7 +376,8 @@ class GatheredReadsTest {
     rows.write(ROW, bytes("!@2000"));
     rows.write(bytes("b"), bytes("!@3000"));
     try (Cursor range = tx.access().notingTtls(rows.cursor(WALKABLE, Direction.FORWARD))) {
-      assertTrue(range.next() && range.next());
+      assertTrue(range.next());
+      assertTrue(range.next());
     }
     assertEquals(3_000, tx.aliveUntilMillis());
   }
