@@ -54,7 +54,8 @@ class KeyPermissionsTest {
       "CLIENT KILL ID 99999999", "CLIENT PAUSE 0", "CONFIG SET slowlog-max-len 10", "CLIENT TRACKING ON BCAST",
       "CLIENT REPLY ON", "REPLCONF capa eof", "WAIT 0 1", "WAITAOF 0 0 1", "ACL SETUSER u3", "SWAPDB 14 15",
       "SCRIPT DEBUG NO", "SAVEPOINT a", "RELEASE a", "ROLLBACK", "ROLLBACK TO a", "TIKV.SCAN a z", "TIKV.DELRANGE a z",
-      "TIKV.SET s1 x 2 NEWEST 1 0 0 0", "TIKV.DEL s1 2 NEWEST 1 0 0 0", "TIKV.ROW s1 \1");
+      "TIKV.SET s1 x 2 NEWEST 1 0 0 0", "TIKV.DEL s1 2 NEWEST 1 0 0 0", "TIKV.ROW s1 \1",
+      "WRITE-DEADLINE 60000");
   /** Cases that are tried beside the drawn ones, because a draw seldom succeeds. */
   private static final List<String> HARD_CASES = List.of("SORT l1 BY w_* ALPHA", "SORT l1 ALPHA GET w_* STORE l2",
       "SORT l1 ALPHA GET h*->f1", "SORT l1 ALPHA STORE l2 STORE {a}l", "SORT_RO l1 BY nosort GET w_*",
