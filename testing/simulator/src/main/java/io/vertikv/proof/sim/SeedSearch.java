@@ -11,8 +11,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Runs one seed after the other, on several threads, until one fails, none is left or the time is up. Each run has its thread
@@ -26,8 +28,10 @@ final class SeedSearch {
   private final long untilNanos;
   private final AtomicReference<Failure> failure = new AtomicReference<>();
   private final SimTotals totals = new SimTotals();
+  private final AtomicLong ended = new AtomicLong();
   /** Null: the first failure ends the search. */
   private Consumer<Failure> failures;
+  private LongConsumer progress = _ -> {};
 
   /** @param untilNanos by {@link System#nanoTime}: no seed is begun after it */
   SeedSearch(Iterator<SimPlan> plans, long untilNanos) {
@@ -38,6 +42,11 @@ final class SeedSearch {
   /** Before the run: failures do not end the search. The listener gets each, without its trace, on the seed's thread. */
   void keepGoing(Consumer<Failure> listener) {
     failures = listener;
+  }
+
+  /** Before the run. After each seed the listener gets the number of seeds that have ended, on the seed's thread. */
+  void reportProgress(LongConsumer listener) {
+    progress = listener;
   }
 
   Optional<Failure> run(int threads) throws InterruptedException {
@@ -72,6 +81,7 @@ final class SeedSearch {
         failure.compareAndSet(null, new Failure(plan, result));
         if (failures != null) failures.accept(new Failure(plan, result));
       }
+      progress.accept(ended.incrementAndGet());
     }
     mine.took(threads.getCurrentThreadCpuTime() - startedNanos);
     return mine;

@@ -30,6 +30,7 @@ public final class SimCommand extends TrialCommand {
   private static final long FOREVER_DAYS = 3_650;
   private static final int MUTATION_SEEDS = 2_000;
   private static final int SIZED_MUTATION_SEEDS = 3;
+  private static final int SEEDS_PER_PROGRESS_LINE = 250;
 
   @Option(names = "--seed", paramLabel = "N", description = "The first seed. Default: a new one.")
   private Long seed;
@@ -144,6 +145,11 @@ public final class SimCommand extends TrialCommand {
     SeedSearch search = search(Mutation.NONE, first, count);
     if (keepGoing) search.keepGoing(broken -> {
       out.printf("seed %d: VIOLATION: %s%n", broken.plan().seed(), broken.result().violation());
+      out.flush();
+    });
+    search.reportProgress(ended -> {
+      if (ended % SEEDS_PER_PROGRESS_LINE != 0) return;
+      out.printf("%d seeds have ended%n", ended);
       out.flush();
     });
     Optional<SeedSearch.Failure> failure = search.run(threads);
