@@ -20,88 +20,54 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The properties of figure 3 of the Raft paper, and what hosts, leases and engines promise on top of them. */
 public final class Checks {
   private Checks() {}
 
   public static List<Check> all() {
-    return List.of(new CommitsAgree(), new OneLeaderPerTerm(), new LeaderCompleteness(), new LogMatching(),
-        new AppliedIsAFunctionOfTheLog(), new MembershipFollowsTheLog(), new TermsNeverFall(),
-        new LeasesAreExclusive(), new SleepersAreLed(), new ReplicasOfAStoreLieApart(),
+    return List.of(new TermsAndCommits(), new LogMatching(), new AppliedIsAFunctionOfTheLog(),
+        new MembershipFollowsTheLog(), new SleepersAreLed(), new ReplicasOfAStoreLieApart(),
         new KnownSettingsAreCommitted());
-  }
-
-  /** No replica commits another entry than the others did, and its commit index never falls. */
-  private static final class CommitsAgree implements Check {
-    @Override
-    public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.scope().touched())
-        cluster.ledger().of(replica.region()).look(replica.store().id(), replica.group());
-    }
-  }
-
-  /** Election safety (§5.2). */
-  static final class OneLeaderPerTerm implements Check {
-    private final Map<Reign, Long> leaders = new HashMap<>();
-
-    @Override
-    public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.scope().touched()) {
-        if (!replica.group().leads()) continue;
-        long peer = replica.group().peer();
-        Reign reign = Reign.of(replica);
-        Long other = leaders.putIfAbsent(reign, peer);
-        check(other == null || other == peer, "%s has leaders %s and %s", reign, other, peer);
-      }
-    }
-  }
-
-  /** What there is one leader for. */
-  private record Reign(long region, long term) {
-    static Reign of(SimReplica replica) { return new Reign(replica.region(), replica.group().term()); }
-  }
-
-  /** Leader completeness (§5.4). */
-  static final class LeaderCompleteness implements Check {
-    private final Set<Reign> seen = new HashSet<>();
-
-    @Override
-    public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.scope().touched()) {
-        if (!replica.group().leads()) continue;
-        Reign reign = Reign.of(replica);
-        if (seen.add(reign))
-          cluster.ledger().of(reign.region).mustHoldAll(replica.store().id(), replica.group(), replica.log(),
-              reign.term);
-      }
-    }
   }
 
   /** Log matching (§5.3): the same index and term in two logs means the same terms up to it. Dear, so not at every step. */
   static final class LogMatching implements Check {
     private static final int EVERY = 64;
     private static final int ENTRIES_MAX = 200;
+    /** Logs whose ends have not moved are compared at one in so many due looks. */
+    private static final int UNMOVED_EVERY = 16;
+    private final Map<Long, List<HeldLog>> compared = new HashMap<>();
     private int looks;
 
     @Override
     public void look(SimCluster cluster) {
       if (!cluster.scope().isDue(++looks, EVERY)) return;
+      if (cluster.scope().isDue(looks, EVERY * UNMOVED_EVERY)) compared.clear();
       Map<Long, List<HeldLog>> byRegion = new HashMap<>();
-      for (SimReplica replica : cluster.scope().related()) {
-        HeldLog right = new HeldLog(replica, replica.log().firstIndex(), replica.group().status().lastIndex());
-        List<HeldLog> before = byRegion.computeIfAbsent(replica.region(), _ -> new ArrayList<>());
-        for (HeldLog left : before)
-          compare(left.replica, replica, Math.max(left.first, right.first), Math.min(left.last, right.last));
-        before.add(right);
+      for (SimReplica replica : cluster.scope().related())
+        byRegion.computeIfAbsent(replica.region(), _ -> new ArrayList<>()).add(HeldLog.of(replica));
+      byRegion.forEach((region, logs) -> {
+        if (!logs.equals(compared.put(region, logs))) compareAll(logs);
+      });
+    }
+
+    private record HeldLog(SimReplica replica, long first, long last, long lastTerm) {
+      static HeldLog of(SimReplica replica) {
+        long last = replica.group().status().lastIndex();
+        return new HeldLog(replica, replica.log().firstIndex(), last, replica.group().logTerm(last));
       }
     }
 
-    private record HeldLog(SimReplica replica, long first, long last) {}
+    private static void compareAll(List<HeldLog> logs) {
+      for (int i = 1; i < logs.size(); i++) {
+        HeldLog right = logs.get(i);
+        for (HeldLog left : logs.subList(0, i))
+          compare(left.replica, right.replica, Math.max(left.first, right.first), Math.min(left.last, right.last));
+      }
+    }
 
     private static void compare(SimReplica left, SimReplica right, long first, long last) {
       boolean agreed = false;
@@ -165,47 +131,6 @@ public final class Checks {
         check(agreed.equals(status.membership()),
             "store %s takes %s for the membership of region %s at %s, the log says %s",
             replica.store().id(), status.membership(), replica.region(), status.lastIndex(), agreed);
-      }
-    }
-  }
-
-  /** Terms never go back on a running replica, nor below what its log was given. */
-  static final class TermsNeverFall implements Check {
-    private final Map<SimReplica, Long> terms = new HashMap<>();
-
-    @Override
-    public void look(SimCluster cluster) {
-      for (SimReplica replica : cluster.scope().touched()) {
-        long term = replica.group().term();
-        long written = replica.log().state().term();
-        long store = replica.store().id();
-        check(term >= written, "store %s is in term %s of region %s, behind its disk's %s", store, term,
-            replica.region(),
-            written);
-        Long before = terms.put(replica, term);
-        check(before == null || before <= term, "store %s went back from term %s of region %s to %s", store, before,
-            replica.region(), term);
-      }
-    }
-  }
-
-  /** A leader inside its lease knows all that anybody has committed. */
-  static final class LeasesAreExclusive implements Check {
-    private final Map<Long, Long> highestSeen = new HashMap<>();
-
-    @Override
-    public void look(SimCluster cluster) {
-      boolean committed = false;
-      for (SimReplica replica : cluster.scope().touched()) {
-        Long now = cluster.ledger().of(replica.region()).highest();
-        committed |= !now.equals(highestSeen.put(replica.region(), now));
-      }
-      for (SimReplica replica : committed ? cluster.scope().related() : cluster.scope().touched()) {
-        if (!replica.group().leads() || !replica.group().leaseValid()) continue;
-        long commit = replica.group().commitIndex();
-        long highest = cluster.ledger().of(replica.region()).highest();
-        check(commit >= highest, "store %s holds a lease of region %s at commit %s, but %s is committed",
-            replica.store().id(), replica.region(), commit, highest);
       }
     }
   }

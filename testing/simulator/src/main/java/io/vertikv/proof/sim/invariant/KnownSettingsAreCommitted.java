@@ -25,6 +25,7 @@ final class KnownSettingsAreCommitted implements Check {
         unproven.computeIfAbsent(known,
             _ -> cluster.ledger().all().stream().map(each -> new Commit(each, each.highest())).toList());
     }
+    if (unproven.isEmpty()) return;
     unproven.keySet().removeIf(cluster.ledger().reference()::hasHad);
     unproven.forEach((settings, commits) -> SimViolation.check(
         commits.stream().anyMatch(each -> !each.region.hasBeenApplied(each.index)),

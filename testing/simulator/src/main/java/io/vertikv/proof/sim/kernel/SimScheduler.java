@@ -16,7 +16,11 @@ public final class SimScheduler {
     }
   }
 
-  private final PriorityQueue<Event> events = new PriorityQueue<>();
+  /** Most events are due within this time, and are quicker to find apart from the thousands of deadlines and timers. */
+  private static final long SOON_NANOS = 10 * MILLI;
+
+  private final PriorityQueue<Event> soon = new PriorityQueue<>();
+  private final PriorityQueue<Event> later = new PriorityQueue<>();
   private final RandomGenerator ties;
   private long nowNanos;
   private Loop running;
@@ -37,12 +41,13 @@ public final class SimScheduler {
   }
 
   private void add(long nanos, boolean acts, Runnable task) {
-    events.add(new Event(nowNanos + Math.max(0, nanos), ties.nextLong(), acts, task));
+    (nanos < SOON_NANOS ? soon : later).add(new Event(nowNanos + Math.max(0, nanos), ties.nextLong(), acts, task));
   }
 
   /** Runs the next event; time jumps to it. False: it has changed no replica. */
   public boolean step() {
-    Event event = events.remove();
+    boolean soonIsFirst = later.isEmpty() || (!soon.isEmpty() && soon.peek().compareTo(later.peek()) < 0);
+    Event event = (soonIsFirst ? soon : later).remove();
     nowNanos = event.atNanos;
     steps++;
     lastTurn = null;

@@ -2,9 +2,9 @@ package io.vertikv.proof.sim.kernel;
 
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** What happened: always as a hash, which tells whether two runs were the same; as text only when somebody will read it. */
@@ -16,7 +16,7 @@ public final class SimTrace {
 
   private final SimScheduler time;
   private final boolean text;
-  private final Map<String, Long> counts = new TreeMap<>();
+  private final Map<String, Long> counts = new HashMap<>();
   /** Only the last lines are ever read, so they are formatted then. */
   private final ArrayDeque<Supplier<String>> lines = new ArrayDeque<>();
   private long hash = 0xcbf29ce484222325L;

@@ -23,6 +23,8 @@ public final class SimReplicas {
   private final SimStore store;
   private final SortedMap<Long, SimReplica> held = new TreeMap<>();
   private final Map<RegionExecutor, SimReplica> unopened = new IdentityHashMap<>();
+  /** Null: a replica has come or gone since the last {@link #snapshot}. */
+  private List<SimReplica> snapshot;
 
   SimReplicas(SimStore store) { this.store = store; }
 
@@ -36,10 +38,20 @@ public final class SimReplicas {
     SimReplica replica = unopened.remove(hosted.executor());
     replica.opened(hosted);
     held.put(hosted.id(), replica);
+    snapshot = null;
     store.scope().opened(replica);
   }
 
-  void remove(long region) { held.remove(region); }
+  void remove(long region) {
+    held.remove(region);
+    snapshot = null;
+  }
+
+  /** The same list until a replica comes or goes. */
+  List<SimReplica> snapshot() {
+    if (snapshot == null) snapshot = List.copyOf(held.values());
+    return snapshot;
+  }
 
   /** Null if the run has no placement. */
   public PlacementPeer oracle() { return store.core().placementPeer(); }

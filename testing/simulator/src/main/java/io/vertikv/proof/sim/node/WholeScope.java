@@ -4,24 +4,47 @@ import io.vertikv.proof.sim.ledger.RegionLedger;
 import io.vertikv.store.loop.Loop;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The scope of a cluster of a few stores and regions: all of it, at every step. */
 final class WholeScope implements CheckScope {
   private final SimCluster cluster;
   private final List<SimReplica> replicas = new ArrayList<>();
-  private final List<SimReplica> touched = new ArrayList<>();
+  /** The replicas of each node. */
+  private final List<List<SimReplica>> snapshots = new ArrayList<>();
+  private final Map<Loop, List<SimReplica>> byLoop = new HashMap<>();
+  private List<SimReplica> touched = List.of();
 
   WholeScope(SimCluster cluster) { this.cluster = cluster; }
 
   /** A loop's turn changes only the replicas of that loop. */
   @Override
   public void look() {
-    replicas.clear();
-    for (SimNode node : cluster.nodes()) if (node.up()) replicas.addAll(node.store().replicas().all());
-    touched.clear();
+    if (takeSnapshots()) {
+      replicas.clear();
+      snapshots.forEach(replicas::addAll);
+      byLoop.clear();
+      for (SimReplica each : replicas) byLoop.computeIfAbsent(each.loop(), _ -> new ArrayList<>()).add(each);
+    }
     Loop turn = cluster.time().lastTurn();
-    for (SimReplica each : replicas) if (turn == null || turn == each.loop()) touched.add(each);
+    touched = turn == null ? replicas : byLoop.getOrDefault(turn, List.of());
+  }
+
+  /** Returns whether a replica has come or gone. One that moves to another loop does both. */
+  @SuppressWarnings("ReferenceEquality") // to compare the elements would cost what the snapshots save
+  private boolean takeSnapshots() {
+    boolean changed = false;
+    List<SimNode> nodes = cluster.nodes();
+    while (snapshots.size() < nodes.size()) snapshots.add(List.of());
+    for (int i = 0; i < nodes.size(); i++) {
+      List<SimReplica> now = nodes.get(i).up() ? nodes.get(i).store().replicas().snapshot() : List.of();
+      if (now == snapshots.get(i)) continue;
+      snapshots.set(i, now);
+      changed = true;
+    }
+    return changed;
   }
 
   @Override

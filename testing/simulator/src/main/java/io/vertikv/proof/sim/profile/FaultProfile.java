@@ -6,7 +6,6 @@ import static io.vertikv.proof.sim.profile.SimFeature.CHANGE_FEED;
 import static io.vertikv.proof.sim.profile.SimFeature.COLD_READS;
 import static io.vertikv.proof.sim.profile.SimFeature.CRASHES;
 import static io.vertikv.proof.sim.profile.SimFeature.DEMOTIONS;
-import static io.vertikv.proof.sim.profile.SimFeature.DIRECT_REQUESTS;
 import static io.vertikv.proof.sim.profile.SimFeature.DUPLICATES;
 import static io.vertikv.proof.sim.profile.SimFeature.FALSE_SUSPICIONS;
 import static io.vertikv.proof.sim.profile.SimFeature.FRONT_END;
@@ -464,9 +463,7 @@ public sealed class FaultProfile permits IdleProfile, SizedProfile {
 
   /** The network becomes fast if a workload needs hundreds of round trips for its verdict. */
   public long healedDelayMicros() {
-    boolean onlyHistories = swarm.present().stream()
-        .noneMatch(each -> each.kind() == SimFeature.Kind.WORKLOAD && each != DIRECT_REQUESTS);
-    return onlyHistories ? delayMicros : Math.min(delayMicros, HEALED_DELAY_MICROS_MAX);
+    return swarm.hasOnlyHistories() ? delayMicros : Math.min(delayMicros, HEALED_DELAY_MICROS_MAX);
   }
 
   public RaftConfig raft() {

@@ -31,6 +31,7 @@ public final class Swarm {
   private final boolean copySite;
   private final boolean snapshotsSurvive;
   private final boolean cacheIsAlone;
+  private final boolean hasOnlyHistories;
   private boolean healed;
 
   /**
@@ -84,6 +85,8 @@ public final class Swarm {
       if (has(SimFeature.WRITE_FENCE) && (writes || each == SimFeature.UPGRADE)) absent.add(each);
     }
     draw(absent);
+    hasOnlyHistories = present.stream()
+        .noneMatch(each -> each.kind() == SimFeature.Kind.WORKLOAD && each != SimFeature.DIRECT_REQUESTS);
   }
 
   private void force(SimFeature feature) {
@@ -134,6 +137,11 @@ public final class Swarm {
   /** The run was drawn without the faults and settings that may end a snapshot. */
   boolean snapshotsSurvive() {
     return snapshotsSurvive;
+  }
+
+  /** No workload needs hundreds of round trips for its verdict. */
+  boolean hasOnlyHistories() {
+    return hasOnlyHistories;
   }
 
   boolean endsSnapshots() { return !Collections.disjoint(present, END_SNAPSHOTS); }

@@ -8,17 +8,34 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.group.member.PeerAddresses;
+import java.util.List;
 
 /** Whether the cluster could do without a node. Earlier faults may have left a group with two voters, or with a lost one. */
-record Majorities(SimCluster cluster) {
+final class Majorities {
+  private record Peers(Membership members, PeerAddresses addresses) {}
+
+  private final SimCluster cluster;
+  /** Decoded once for each applied entry, since a trial asks for each client every few steps. */
+  private List<Peers> ofRegions = List.of();
+  private long decodedAtEntries = -1;
+
+  Majorities(SimCluster cluster) { this.cluster = cluster; }
 
   /** Every region and the placement group have a majority of voters on other stores that run. */
   boolean existWithout(SimNode sick) {
-    ReferenceStore reference = cluster.ledger().reference();
-    for (RegionLedger each : cluster.ledger().all())
-      if (!exists(reference.membership(each.region()), reference.addresses(each.region()), sick)) return false;
+    for (Peers each : peersOfRegions()) if (!exists(each.members, each.addresses, sick)) return false;
     RaftGroup placement = newestPlacementReplica();
     return exists(placement.membership(), placement.addresses(), sick);
+  }
+
+  private List<Peers> peersOfRegions() {
+    ReferenceStore reference = cluster.ledger().reference();
+    if (decodedAtEntries != reference.appliedEntries()) {
+      decodedAtEntries = reference.appliedEntries();
+      ofRegions = cluster.ledger().all().stream().map(RegionLedger::region)
+          .map(region -> new Peers(reference.membership(region), reference.addresses(region))).toList();
+    }
+    return ofRegions;
   }
 
   private RaftGroup newestPlacementReplica() {
