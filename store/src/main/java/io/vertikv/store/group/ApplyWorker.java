@@ -370,6 +370,7 @@ public final class ApplyWorker {
       return null;
     }
     Postponement postponement = task.target().applyOrPostpone(entries, batch);
+    if (Postponement.PASSED_OVER.equals(postponement)) return null;
     GroupRecord.put(task.group(), postponement == null ? entries : entries.subList(0, postponement.applied()), batch);
     return postponement;
   }

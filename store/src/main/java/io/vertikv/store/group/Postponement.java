@@ -8,6 +8,9 @@ import java.util.function.BooleanSupplier;
  * @param applied the number of entries that were applied; the next one is postponed
  */
 public record Postponement(int applied, Preparation preparation) {
+  /** The target is broken. It has applied none of the entries, and leaves them to a later start. */
+  public static final Postponement PASSED_OVER = new Postponement(0, _ -> {});
+
   /** The long work of a postponed entry. */
   @FunctionalInterface
   public interface Preparation {

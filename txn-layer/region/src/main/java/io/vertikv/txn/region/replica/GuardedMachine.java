@@ -52,7 +52,7 @@ final class GuardedMachine implements RegionMachine {
   }
 
   private Postponement guarded(EngineBatch batch, Supplier<Postponement> apply) {
-    if (guard.isBroken()) return null;
+    if (guard.isBroken()) return Postponement.PASSED_OVER;
     int sizeBytes = batch.sizeBytes();
     int count = batch.count();
     try {
@@ -60,7 +60,7 @@ final class GuardedMachine implements RegionMachine {
     } catch (RuntimeException evidence) {
       batch.cutBack(sizeBytes, count);
       guard.broke(evidence);
-      return null;
+      return Postponement.PASSED_OVER;
     }
   }
 

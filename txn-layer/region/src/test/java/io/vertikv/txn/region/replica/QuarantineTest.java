@@ -15,11 +15,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.raft.log.EntryKind;
 import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.log.Payload;
+import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.group.Postponement;
+import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.raftlog.CorruptLog;
 import io.vertikv.store.raftlog.LogPoisoned;
 import io.vertikv.txn.mvcc.HistoryKeys;
@@ -186,6 +189,18 @@ class QuarantineTest {
     second.failing.applying = 0;
     stores.loop.until(() -> second.replica(RIGHT) == null);
     assertNull(second.ended);
+  }
+
+  /** Another build opens the replica again, and its snapshots must not have a later membership than its data. */
+  @Test
+  void aMembershipThatABrokenReplicaPassesOverIsNotRecorded() {
+    stores.lead(RIGHT, 11);
+    stores.loop.elapse(1_000);
+    Optional<Membership> before = GroupRecord.membership(second.engine, RIGHT);
+    second.failing.applying = RIGHT;
+    stores.add(RIGHT, 60, NEW_STORE);
+    stores.loop.until(() -> second.quarantine().holds(RIGHT, 12) && second.replica(RIGHT) == null);
+    assertEquals(before, GroupRecord.membership(second.engine, RIGHT));
   }
 
   @Test
@@ -496,7 +511,7 @@ class QuarantineTest {
     guard.broke(new IllegalStateException("an impossible state"));
     LogEntry next = new LogEntry(replica.group().appliedIndex() + 1, 1, EntryKind.NO_OP, Payload.NONE);
     EngineBatch batch = new EngineBatch();
-    assertNull(machine.applyOrPostpone(List.of(next), batch));
+    assertEquals(Postponement.PASSED_OVER, machine.applyOrPostpone(List.of(next), batch));
     machine.applied(List.of());
     assertTrue(batch.isEmpty());
   }
