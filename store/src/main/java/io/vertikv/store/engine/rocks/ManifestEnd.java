@@ -90,7 +90,8 @@ final class ManifestEnd {
 
   /**
    * The last edit of a flush names the oldest log that is still needed, and RocksDB deletes the older ones once that edit is synced. If a
-   * needed log is gone, a synced flush is lost, and with it the durable batches of that log.
+   * needed log is gone, a synced flush is lost, and with it the durable batches of that log. A folder without any log passes, because the
+   * MANIFEST does not say whether the newest log had a batch.
    */
   private static void requireLogs(Path manifest, LogFragments edits, boolean areAll) {
     OptionalLong named = edits.soundRecords().stream().flatMapToLong(edit -> field(edit, OLDEST_LOG_TAG)).max();

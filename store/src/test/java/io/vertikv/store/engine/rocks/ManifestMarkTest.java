@@ -93,6 +93,33 @@ class ManifestMarkTest {
     }
   }
 
+  /** A start makes its log before its MANIFEST, and deletes the older logs only after that. */
+  @Test
+  void theLogOfAStartThatCrashedHidesNoOlderOne() throws IOException {
+    try (RocksEngine engine = open()) {
+      engine.writeDurably(new EngineBatch().put(Family.META, key(1), key(1)));
+    }
+    Files.createFile(folder.resolve("000100.log"));
+    try (RocksEngine engine = open()) {
+      assertArrayEquals(key(1), engine.get(Family.META, key(1), ReadTier.DISK));
+    }
+  }
+
+  /** A flush leaves an empty log, which a copy of the folder may omit. */
+  @Test
+  void aFlushedFolderIsWholeWithoutItsLogs() throws IOException {
+    try (RocksEngine engine = open()) {
+      engine.writeDurably(new EngineBatch().put(Family.META, key(1), key(1)));
+      engine.flush();
+    }
+    try (DirectoryStream<Path> logs = Files.newDirectoryStream(folder, "*.log")) {
+      for (Path log : logs) Files.delete(log);
+    }
+    try (RocksEngine engine = open()) {
+      assertArrayEquals(key(1), engine.get(Family.META, key(1), ReadTier.DISK));
+    }
+  }
+
   /**
    * Returns where the last flush begins in the MANIFEST.
    *
