@@ -147,15 +147,19 @@ final class OperatorBuilder {
     RegionPeer best = null;
     double least = Double.POSITIVE_INFINITY;
     for (RegionPeer peer : region.peers().list()) {
-      boolean can = peer.role() == PeerRole.VOTER && peer.id() != region.leader().id()
-          && region.health().good(peer.id());
-      double cost = can ? leaderCost.applyAsDouble(peer.store()) : Double.POSITIVE_INFINITY;
+      double cost = costAsSuccessor(peer, region);
       if (cost < least) {
         best = peer;
         least = cost;
       }
     }
     return best;
+  }
+
+  /** Infinite: the peer cannot take over from the leader. */
+  double costAsSuccessor(RegionPeer peer, RegionEntry region) {
+    boolean can = peer.role() == PeerRole.VOTER && peer.id() != region.leader().id() && region.health().good(peer.id());
+    return can ? leaderCost.applyAsDouble(peer.store()) : Double.POSITIVE_INFINITY;
   }
 
   private List<Step.Part> parts(int count, RegionEntry region) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
 public final class OperatorTable {
   public static final int HISTORY_MAX = 1024;
   private static final int ADDING_PER_LOOP = 2;
+  private static final List<OperatorStatus> SUCCESSOR_FAILURES = List.of(OperatorStatus.TIMED_OUT,
+      OperatorStatus.TARGET_LOST);
 
   private final StoreTable stores;
   private final RegionTable regions;
@@ -65,18 +68,18 @@ public final class OperatorTable {
     return Collections.unmodifiableCollection(history);
   }
 
-  /** How many of the region's evictions to this store have timed out since its last successful operator, within the history. */
-  public int timedOutEvictions(long region, long toStore) {
-    if (ended(OperatorKind.EVICT, OperatorStatus.TIMED_OUT) == 0) return 0;
-    int count = 0;
+  /** By the successor's store: how many of the region's evictions have failed since its last successful operator, within the history. */
+  public Map<Long, Integer> failedEvictions(long region) {
+    if (SUCCESSOR_FAILURES.stream().allMatch(status -> ended(OperatorKind.EVICT, status) == 0)) return Map.of();
+    Map<Long, Integer> counts = new HashMap<>();
     for (Operator operator : history.reversed()) {
       if (operator.region() != region) continue;
       if (operator.status() == OperatorStatus.SUCCEEDED) break;
-      if (operator.kind() == OperatorKind.EVICT && operator.status() == OperatorStatus.TIMED_OUT
-          && operator.wish().equals(new OperatorGoal.MoveLeader(toStore)))
-        count++;
+      if (operator.kind() == OperatorKind.EVICT && SUCCESSOR_FAILURES.contains(operator.status())
+          && operator.wish() instanceof OperatorGoal.MoveLeader move)
+        counts.merge(move.toStore(), 1, Integer::sum);
     }
-    return count;
+    return counts;
   }
 
   private InFlight inFlight(long store) { return stores.get(store).inFlight(); }
@@ -261,6 +264,20 @@ public final class OperatorTable {
     };
   }
 
+  /**
+   * Whether an eviction ends instead of resending its order, so that another voter is tried. Only the first one to a store does: later
+   * ones time out, which reports the failure.
+   */
+  private boolean givesUpSuccessor(Operator operator, PlacementConfig config, long now) {
+    if (operator.kind() != OperatorKind.EVICT || !(operator.wish() instanceof OperatorGoal.MoveLeader move)
+        || operator.waitedMillis(now) < config.get(PlacementSetting.RESEND_MILLIS))
+      return false;
+    RegionEntry region = regions.get(operator.region());
+    return region.peers().list().stream()
+        .anyMatch(peer -> peer.store() != move.toStore() && Double.isFinite(builder.costAsSuccessor(peer, region)))
+        && !failedEvictions(region.id()).containsKey(move.toStore());
+  }
+
   /** Ends what has taken too long or cannot be reached any more, and lists the steps that have to be sent, for the first time or again. */
   public List<Order> tick(PlacementConfig config, long now) {
     List<Order> orders = new ArrayList<>();
@@ -270,7 +287,8 @@ public final class OperatorTable {
       if (operator.overdue(config, now)) {
         operator.end(OperatorStatus.TIMED_OUT, now);
         forget(operator);
-      } else if (targetLost(operator, config, now) || operator.evictsToUnfitPeer(regions.get(operator.region()))) {
+      } else if (targetLost(operator, config, now) || operator.evictsToUnfitPeer(regions.get(operator.region()))
+          || givesUpSuccessor(operator, config, now)) {
         operator.end(OperatorStatus.TARGET_LOST, now);
         forget(operator);
       } else if (operator.splitsOneKey(regions.get(operator.region()))) {

@@ -10,6 +10,7 @@ import io.vertikv.placement.report.RegionPeer;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.StoreEntry;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Takes every leader away from some stores: those that an operator drains, or the one that is slow. */
@@ -72,13 +73,14 @@ public final class EvictLeaders implements Scheduler {
   }
 
   /**
-   * A healthy voter on the heir of gathered leaders, or else where few regions are led; or null. One to which evictions have timed out comes
+   * A healthy voter on the heir of gathered leaders, or else where few regions are led; or null. One to which evictions have failed comes
    * last: it may lag by too much for a hand-over and by too little to be reported, and each try stops the region's writes.
    */
   private static StoreEntry successor(RegionEntry region, ClusterView view) {
     long heir = view.layout().plan().heirOf(region.leader().store());
+    Map<Long, Integer> failures = view.operators().failedEvictions(region.id());
     Comparator<StoreEntry> order = Comparator
-        .<StoreEntry>comparingInt(store -> view.operators().timedOutEvictions(region.id(), store.id()))
+        .<StoreEntry>comparingInt(store -> failures.getOrDefault(store.id(), 0))
         .thenComparing(store -> store.id() != heir).thenComparingLong(view::leaders);
     StoreEntry best = null;
     for (RegionPeer peer : region.peers().list()) {

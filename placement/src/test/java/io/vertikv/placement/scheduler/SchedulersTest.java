@@ -45,6 +45,7 @@ import io.vertikv.store.group.Succession;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
@@ -641,7 +642,37 @@ class SchedulersTest {
     cluster.add(1, OperatorKind.ADMIN, new OperatorGoal.MoveLeader(4));
     assertEquals(new OperatorGoal.MoveLeader(2), wish(EvictLeaders.ofDraining()), "of another region");
     cluster.heard(cluster.report(1, new RegionEpoch(1, 2), 104, PeerHealth.GOOD, peers(cluster.regions.get(1))));
-    assertEquals(0, cluster.operators.timedOutEvictions(1, 2), "after a success");
+    assertEquals(Map.of(), cluster.operators.failedEvictions(1), "after a success");
+  }
+
+  /** Evicts the leader of region 1, which never hands over. Returns the successor, the duration and the result. */
+  private String evictInVain() {
+    OperatorGoal.MoveLeader move = (OperatorGoal.MoveLeader) wish(EvictLeaders.ofDraining());
+    cluster.add(1, OperatorKind.EVICT, move);
+    Operator eviction = cluster.operators.of(1);
+    while (eviction.status() == OperatorStatus.RUNNING) {
+      cluster.operators.tick(cluster.state.config(), cluster.now);
+      cluster.pass(1_000);
+    }
+    return move.toStore() + ": " + (eviction.endedMillis() - eviction.createdMillis()) + " ms, " + eviction.status();
+  }
+
+  /** Later evictions time out, so that the failure is reported. */
+  @Test
+  void aFirstEvictionToAVoterEndsInsteadOfRepeatingItsOrder() {
+    cluster.region(1, 1, 2, 3);
+    cluster.apply(new ClusterCommand.DrainStore(1, true));
+    assertEquals("2: 10000 ms, TARGET_LOST", evictInVain());
+    assertEquals("3: 10000 ms, TARGET_LOST", evictInVain());
+    assertEquals("2: 31000 ms, TIMED_OUT", evictInVain());
+  }
+
+  @Test
+  void anEvictionGoesOnIfNoOtherVoterIsHealthy() {
+    RegionEntry region = cluster.region(1, 1, 2, 3);
+    cluster.heard(cluster.report(1, region.epoch(), 101, new PeerHealth(List.of(), List.of(103L)), peers(region)));
+    cluster.apply(new ClusterCommand.DrainStore(1, true));
+    assertEquals("2: 31000 ms, TIMED_OUT", evictInVain());
   }
 
   @Test
