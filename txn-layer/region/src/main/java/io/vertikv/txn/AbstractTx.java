@@ -87,11 +87,16 @@ public abstract class AbstractTx implements Tx, Execution, RegionAccess {
     if (value != 0) count(counter, -value);
   }
 
-  /** The part of the range that lies here. One without an end must not be logged, because no replica could apply it. */
+  /** The part of the range that lies here, which must have an end. */
   protected final KeyRange deletablePart(KeyRange wanted) {
     KeyRange here = range().intersect(wanted);
-    if (here.unbounded()) throw new IllegalArgumentException("a deleted range needs an end key: " + here);
+    requireEnd(here);
     return here;
+  }
+
+  /** A deleted range without an end must not be logged, because no replica could apply it. */
+  protected static void requireEnd(KeyRange deleted) {
+    if (deleted.unbounded()) throw new IllegalArgumentException("a deleted range needs an end key: " + deleted);
   }
 
   /** Only a transaction on a snapshot can tell. */

@@ -111,8 +111,9 @@ final class ComparedSide implements Closeable {
     // A server that is down from the start fails at once; later, the link retries.
     master.open().close();
     // Reading every key must not change which ones a Redis evicts. A server that refuses this is read all the same.
-    masters.put(master, new ClusterLink(master.beginningWith(_ -> false, "CLIENT", "NO-TOUCH", "ON")));
-    return masters.get(master);
+    ClusterLink link = new ClusterLink(master.beginningWith(_ -> false, "CLIENT", "NO-TOUCH", "ON"));
+    masters.put(master, link);
+    return link;
   }
 
   boolean knows(Extra extra) { return extras.contains(extra); }

@@ -32,7 +32,10 @@ public final class IncompleteSpans {
   public static void begin(ClusterLink cluster) throws IOException {
     String stored = stored(cluster);
     List<Span> spans = parse(stored);
-    if (endsOpen(spans)) return;
+    if (!endsOpen(spans)) open(cluster, stored, spans);
+  }
+
+  private static void open(ClusterLink cluster, String stored, List<Span> spans) throws IOException {
     spans.add(new Span(cluster.now(), OPEN));
     // The joined span also covers the time between the two, which refuses more restores and never fewer.
     while (spans.size() > SPANS_MAX) {
@@ -47,7 +50,7 @@ public final class IncompleteSpans {
     String stored = stored(cluster);
     List<Span> spans = parse(stored);
     if (!endsOpen(spans)) {
-      begin(cluster);
+      open(cluster, stored, spans);
       return;
     }
     spans.add(new Span(spans.removeLast().fromTs - 1, OPEN));

@@ -542,7 +542,7 @@ public final class GatheredTx extends BufferedTx {
   @Override
   public void deleteRange(KeyRange range) {
     // The last region would refuse it only after the commit.
-    if (range.unbounded()) throw new IllegalArgumentException("a deleted range needs an end key: " + range);
+    requireEnd(range);
     requireAllClosed();
     deleteAllIn(range);
   }
