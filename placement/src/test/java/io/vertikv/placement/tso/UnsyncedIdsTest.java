@@ -104,7 +104,7 @@ class UnsyncedIdsTest {
       ApplyWorker apply = new ApplyWorker(factory, engine, WriteBehind.NONE, Store::fail);
       apply.start("apply");
       placement = new PlacementGroup(loop, PlacementState.read(engine, ReadTier.DISK),
-          (target, entries) -> apply.submit(target, loop, entries));
+          (target, entries) -> apply.submit(ID, target, loop, entries));
       OtherStores others = new OtherStores(_ -> true, new StoreSupports(ID), new Succession(ID));
       GroupHost host = new GroupHost(loop, writer, apply, engine, new GroupWire(loop, new TestTransport(), others),
           Runnable::run, RaftConfig.defaults(), GroupLimits.defaults());

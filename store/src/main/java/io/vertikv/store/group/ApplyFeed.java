@@ -22,10 +22,9 @@ import java.util.function.Consumer;
  * </pre>
  */
 final class ApplyFeed {
-  /** @param toReport the entries, if a membership is among them and no {@link Recorder} reports it */
+  /** @param toReport the entries, if a membership is among them */
   private record Task(long lastIndex, long bytes, List<LogEntry> toReport) {}
 
-  private final long group;
   private final GroupHost host;
   private final GroupListener listener;
   private final ApplyTarget target;
@@ -33,8 +32,6 @@ final class ApplyFeed {
   private final HeldEntries held;
   private final ArrayDeque<Task> underWay = new ArrayDeque<>();
   private final Consumer<List<LogEntry>> recorded;
-  /** Null: the worker records each membership in the write that applies it. */
-  private final ApplyTarget recorder;
   private final Runnable replayStopped;
   private long bytesUnderWay;
   private long committed;
@@ -57,12 +54,10 @@ final class ApplyFeed {
    * @param recorded hears of committed entries with memberships among them, once these are in the engine; on the loop
    * @param replayStopped runs when a replay has ended early, which may leave the feed {@link #idle} although nothing was applied
    */
-  ApplyFeed(long group, GroupHost host, RaftGroup.Machine machine, ApplyWorker.Past log, HeldEntries held,
+  ApplyFeed(GroupHost host, RaftGroup.Machine machine, ApplyWorker.Past log, HeldEntries held,
       Consumer<List<LogEntry>> recorded, Runnable replayStopped) {
     this.replayStopped = replayStopped;
     this.recorded = recorded;
-    recorder = machine.submitsAsGroup() ? null : new Recorder();
-    this.group = group;
     this.host = host;
     this.listener = machine.listener();
     this.target = machine.target();
@@ -236,15 +231,13 @@ final class ApplyFeed {
   private void hand(List<LogEntry> entries, long bytes) {
     handed += entries.size();
     bytesUnderWay += bytes;
-    boolean hasMemberships = GroupRecord.concerns(entries);
-    underWay.add(new Task(handed, bytes, hasMemberships && recorder == null ? entries : List.of()));
-    if (hasMemberships && recorder != null) host.apply().submit(recorder, host.loop(), entries);
+    underWay.add(new Task(handed, bytes, GroupRecord.concerns(entries) ? entries : List.of()));
     listener.apply(entries);
     // Elections and changes of membership wait for theirs.
     for (int i = 0; i < entries.size(); i++) if (entries.get(i).kind() != EntryKind.COMMAND) hurry();
   }
 
-  /** The worker, which has the entries, writes memberships too; who hears of them is told here. */
+  /** Only the worker has the entries of a replay, so their memberships are reported here. */
   private final class Replayer implements ApplyWorker.Replay {
     private final long last;
     /** The entry behind the replay may be only in the loop's memory. */
@@ -278,16 +271,5 @@ final class ApplyFeed {
       if (GroupRecord.concerns(entries)) recorded.accept(entries);
       target.applied(entries);
     }
-  }
-
-  /** Remembers memberships, ahead of the state machine's own write. */
-  private final class Recorder implements ApplyTarget {
-    @Override
-    public void apply(List<LogEntry> entries, EngineBatch batch) {
-      GroupRecord.put(group, entries, batch);
-    }
-
-    @Override
-    public void applied(List<LogEntry> entries) { recorded.accept(entries); }
   }
 }

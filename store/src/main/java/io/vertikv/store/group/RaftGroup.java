@@ -95,15 +95,10 @@ public final class RaftGroup implements AckTarget {
   /**
    * The replicated state machine.
    *
-   * @param appliedIndex   what it holds durably
-   * @param submitsAsGroup its listener gives all entries to the {@link ApplyWorker} under the group's id
+   * @param listener     gives all entries to the {@link ApplyWorker} under the group's id, so that memberships are recorded
+   * @param appliedIndex what it holds durably
    */
-  public record Machine(GroupListener listener, ApplyTarget target, SnapshotPort snapshots, long appliedIndex,
-      boolean submitsAsGroup) {
-    public Machine(GroupListener listener, ApplyTarget target, SnapshotPort snapshots, long appliedIndex) {
-      this(listener, target, snapshots, appliedIndex, false);
-    }
-  }
+  public record Machine(GroupListener listener, ApplyTarget target, SnapshotPort snapshots, long appliedIndex) {}
 
   /**
    * What a peer lacks.
@@ -175,7 +170,7 @@ public final class RaftGroup implements AckTarget {
         new Backlogs.Environment(host.loop(), host.workers(), host.limits().loadBytesMax(), electionTimeoutNanos()));
     reader = new HostedLog(log, lost, held, backlogs);
     logFeed = new LogFeed(identity.group(), host, reader, held, state, this);
-    applyFeed = new ApplyFeed(identity.group(), host, machine, new ApplyWorker.Past(log, lost), held, peers::committed,
+    applyFeed = new ApplyFeed(host, machine, new ApplyWorker.Past(log, lost), held, peers::committed,
         () -> host.loop().execute(this::settle));
     hasWaitedAt = applyFeed::hasWaitedAt;
     reservation = new LogReservation(host.loop());

@@ -234,7 +234,7 @@ final class GroupCluster {
     public void committed(long index) {}
 
     @Override
-    public void apply(List<LogEntry> entries) { apply.submit(this, loop, entries); }
+    public void apply(List<LogEntry> entries) { apply.submit(GROUP, this, loop, entries); }
 
     @Override
     public void apply(List<LogEntry> entries, EngineBatch batch) {

@@ -380,7 +380,7 @@ class ProvisionalEntriesTest {
     public void committed(long index) {}
 
     @Override
-    public void apply(List<LogEntry> entries) { worker.submit(this, loop, entries); }
+    public void apply(List<LogEntry> entries) { worker.submit(GROUP, this, loop, entries); }
 
     @Override
     public void apply(List<LogEntry> entries, EngineBatch batch) {

@@ -770,7 +770,7 @@ class RaftGroupTest {
     public void committed(long index) {}
 
     @Override
-    public void apply(List<LogEntry> entries) { apply.submit(this, loop, entries); }
+    public void apply(List<LogEntry> entries) { apply.submit(group.id(), this, loop, entries); }
 
     @Override
     public void apply(List<LogEntry> entries, EngineBatch batch) {

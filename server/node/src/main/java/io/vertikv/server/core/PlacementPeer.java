@@ -75,7 +75,7 @@ public final class PlacementPeer {
     Transport transport = ports.links().transport(loop);
     PlacementState found = PlacementState.read(storage.engine(), ReadTier.DISK);
     oracle = new PlacementGroup(loop, found,
-        (target, entries) -> storage.apply(loop).submit(target, loop, probe.placementEntries(entries, group())));
+        (target, entries) -> storage.apply(loop).submit(ID, target, loop, probe.placementEntries(entries, group())));
     GroupHost host = new GroupHost(loop, storage.writer(), storage.apply(loop), storage.engine(), home.newWire(),
         storage.workers(),
         ports.config().raft(), ports.config().limits());

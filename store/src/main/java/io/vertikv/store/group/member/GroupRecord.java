@@ -16,9 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who takes part in a group and where they live, as the engine remembers it. A region's record is in the same write as the applied
- * index: a new peer that started from a snapshot with a later membership could meet a split in which it has no part. The placement
- * group's may be in an earlier write, which does no harm, because the entry is committed.
+ * Who takes part in a group and where they live, as the engine remembers it. The record is in the same write as the applied
+ * index: a new peer that started from a snapshot with a later membership could meet a split in which it has no part.
  *
  * <pre>
  * META g | group u64 | 01      membership as in the log ({@link MembershipCodec})

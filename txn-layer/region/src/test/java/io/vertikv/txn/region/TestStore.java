@@ -82,7 +82,7 @@ public final class TestStore implements AutoCloseable {
     apply.start("apply");
     Membership alone = Membership.of(PeerSet.of(PEER));
     PlacementState found = PlacementState.read(engine, ReadTier.DISK);
-    oracle = new PlacementGroup(loop, found, (target, entries) -> apply.submit(target, loop, entries));
+    oracle = new PlacementGroup(loop, found, (target, entries) -> apply.submit(ORACLE, target, loop, entries));
     GroupHost oracleHost = new GroupHost(loop, writer, apply, engine,
         new GroupWire(loop, new NoTransport(loop), ConnectedStores.create()),
         workers,

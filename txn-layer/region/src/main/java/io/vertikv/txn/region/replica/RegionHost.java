@@ -285,7 +285,7 @@ public final class RegionHost {
     GroupHost host = new GroupHost(loop, guard.log(shared.writer()), apply, records, place.wire(), workers,
         shared.raft(), shared.limits());
     RaftGroup group = new RaftGroup(host, place.identity(),
-        new RaftGroup.Machine(machine, machine, place.snapshots(), executor.applied().appliedIndex(), true),
+        new RaftGroup.Machine(machine, machine, place.snapshots(), executor.applied().appliedIndex()),
         shared.log().group(founded.id()), random);
     group.peers().outgrowDeparted();
     machine.bind(group);
