@@ -237,6 +237,7 @@ public final class ClusterLink implements Closeable {
     }
     deadline.answered(beganNanos, replies);
     if (hasUnknown(replies)) mayRunLate |= !deadline.awaitEnd();
+    deadline.checkMisses(patience);
     return replies;
   }
 

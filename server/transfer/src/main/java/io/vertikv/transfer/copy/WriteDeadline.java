@@ -6,6 +6,7 @@ import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.health.MonotonicClocks;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * outcome is harmless once the link has waited so long. The node counts from its own answer, so only the rates of clocks matter. For one thread.
  *
  * <p>Tries may keep missing the deadline, because the network is slow, or a leader does not know the clock of the link's node. The deadline then
- * doubles. Beyond the longest one the link writes without any, which is better than not at all.
+ * doubles, up to the longest that the cluster grants. If they go on missing that one, the load fails.
  */
 final class WriteDeadline {
   /** One round trip on the link's connection. */
@@ -24,6 +25,7 @@ final class WriteDeadline {
   }
 
   private static final long MILLIS_MIN = 10_000;
+  private static final long MILLIS_MAX = MonotonicClocks.HORIZON_MILLIS;
   private static final long RENEWAL_MILLIS = 1_000;
   /** After so long without a miss the deadline is short again. */
   private static final long RECOVERY_MILLIS = 300_000;
@@ -54,7 +56,7 @@ final class WriteDeadline {
   /** Before each try, when no reply is outstanding. False: the connection has a deadline that cannot be renewed, and must be replaced. */
   boolean renew(Exchange connection) throws IOException {
     if (!isMissing && millisSince(missingSinceNanos) > RECOVERY_MILLIS) wantedMillis = MILLIS_MIN;
-    if (isDenied || wantedMillis > MonotonicClocks.HORIZON_MILLIS) return grantedMillis == 0;
+    if (isDenied) return grantedMillis == 0;
     if (hasAsked && millisSince(answeredNanos) < RENEWAL_MILLIS) return true;
     RespReply reply = connection
         .run(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, "WRITE-DEADLINE", wantedMillis))).getFirst();
@@ -75,7 +77,14 @@ final class WriteDeadline {
     boolean missed = hasMiss(replies);
     if (missed && !isMissing) missingSinceNanos = beganNanos;
     isMissing = missed;
-    if (missed && millisSince(missingSinceNanos) > wantedMillis / 2) wantedMillis = 2 * wantedMillis;
+    if (missed && millisSince(missingSinceNanos) > wantedMillis / 2) wantedMillis = Math.min(2 * wantedMillis, MILLIS_MAX);
+  }
+
+  /** After {@link #answered}. @throws Refusal tries have missed for so long, the last one even the longest deadline */
+  void checkMisses(Duration patience) throws Refusal {
+    if (isMissing && grantedMillis == MILLIS_MAX && millisSince(missingSinceNanos) > patience.toMillis())
+      throw new Refusal("ERR the writes keep missing their deadline of " + Duration.ofMillis(MILLIS_MAX).toSeconds()
+          + " s: the network or the cluster is too slow, or a leader has no direct link to the connection's node");
   }
 
   /** A block has the refusal among its replies. */

@@ -109,19 +109,27 @@ class WriteDeadlineTest {
   }
 
   @Test
-  void aTryThatOutlastsEveryDeadlineIsSentWithoutOne() throws IOException {
+  void aTryThatOutlastsEveryDeadlineFailsWithTheCause() {
     writeMillis = 130_000;
-    assertEquals(RespReply.OK, link.call("SET"));
-    assertEquals(List.of("10000", "20000", "40000"), deadlines());
+    assertFails("keep missing their deadline of 60 s", () -> link.call("SET"));
+    assertEquals(List.of("10000", "20000", "40000", "60000"), deadlines());
+    assertEquals(4, node.heard("SET").size());
   }
 
   @Test
-  void aLinkWhoseClockNoLeaderKnowsGivesUpItsDeadline() throws IOException {
-    node.answering("SET", _ -> millis() < 25_000 ? MISSED : "+OK");
+  void aLinkWhoseClockNoLeaderKnowsForAWhileKeepsADeadline() throws IOException {
+    node.answering("SET", _ -> millis() < 100_000 ? MISSED : "+OK");
     link.call("SET");
-    assertEquals(List.of("10000", "20000", "40000"), deadlines().stream().distinct().toList());
+    assertEquals(List.of("10000", "20000", "40000", "60000"), deadlines().stream().distinct().toList());
     node.on("SET", UNKNOWN, "+OK");
     link.call("SET");
-    assertTrue(link.mayRunLate());
+    assertFalse(link.mayRunLate());
+  }
+
+  @Test
+  void aLinkWhoseClockNoLeaderKnowsFailsAfterTwoMinutes() {
+    node.on("SET", MISSED);
+    assertFails("keep missing their deadline of 60 s", () -> link.call("SET"));
+    assertEquals(2, Duration.ofMillis(millis()).toMinutes());
   }
 }
