@@ -9,7 +9,9 @@ import io.vertikv.store.bytes.Span;
 import io.vertikv.txn.split.KeyUnits;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -36,6 +38,9 @@ public final class BulkLoader implements Closeable {
   private static final int SHARE_BYTES = 2 << 20;
   /** More are no exceptions any more. */
   private static final int REFUSED_KEYS_MAX = 10_000;
+  /** So long an interrupted load waits for the replies that are under way. Each one saves it the wait for a deadline. */
+  private static final Duration LAST_REPLIES = Duration.ofSeconds(2);
+  private static final long LOOK_MILLIS = 10;
 
   private final ClusterLink link;
   private final Consumer<String> lost;
@@ -243,11 +248,32 @@ public final class BulkLoader implements Closeable {
     return link.mayRunLate() || senders.stream().anyMatch(ShareSender::mayRunLate);
   }
 
-  /** Without a token nothing shuts out the shares under way, so it waits for them, unless this thread is interrupted. */
+  private void awaitShares() throws InterruptedIOException {
+    try {
+      for (CopyJob share : sending) share.join();
+    } catch (InterruptedIOException interrupted) {
+      stopShares();
+      throw interrupted;
+    }
+  }
+
+  private void stopShares() {
+    senders.forEach(ShareSender::stop);
+    CopyRuntime runtime = link.runtime();
+    long endNanos = runtime.nanoTime() + LAST_REPLIES.toNanos();
+    Uninterruptible.await(() -> {
+      while (!sending.stream().allMatch(CopyJob::hasEnded) && runtime.nanoTime() - endNanos < 0)
+        runtime.pause(LOOK_MILLIS);
+    });
+    sending.forEach(CopyJob::interrupt);
+    for (CopyJob share : sending) Uninterruptible.await(share::join);
+  }
+
+  /** Without a token nothing shuts out the shares under way, so it waits for them. If this thread is interrupted, it waits only for their last batches. */
   @Override
   public void close() throws IOException {
     try {
-      if (guards) for (CopyJob share : sending) share.join();
+      if (guards) awaitShares();
     } finally {
       sending.forEach(CopyJob::interrupt);
       senders.forEach(ShareSender::close);

@@ -57,7 +57,7 @@ public final class ClusterLink implements Closeable {
     this.deadline = deadline;
   }
 
-  /** For writes that no checkpoint protects. Without a token, a try of unknown outcome returns only after its {@link WriteDeadline}. */
+  /** For writes that no checkpoint protects. Without a token, a try of unknown outcome returns only after its {@link WriteDeadline}, even after an interrupt. */
   public static ClusterLink forLoad(RespLink.Opener opener) {
     return new ClusterLink(opener, PATIENCE, opener.token() == null ? new WriteDeadline(opener.runtime()) : null);
   }
@@ -227,6 +227,8 @@ public final class ClusterLink implements Closeable {
       close();
       connect();
     }
+    // The interrupt could end the read of the reply, and the deadline would have to be waited out.
+    if (Thread.currentThread().isInterrupted()) throw interrupted();
     long beganNanos = runtime().nanoTime();
     List<RespReply> replies;
     try {

@@ -57,6 +57,7 @@ final class ShareSender implements Closeable {
   private boolean mayBatchCommands = true;
   /** Sends the latest share; null: there was none, or the sender is closed. */
   private CopyJob sending;
+  private volatile boolean isStopped;
 
   ShareSender(ClusterLink link, long batchBytesMax, Refusals refusals) {
     this.link = link;
@@ -67,7 +68,7 @@ final class ShareSender implements Closeable {
   }
 
   /**
-   * The job ends when all of the share is committed or refused. An interrupt ends it after the current round trip.
+   * The job ends when all of the share is committed or refused. An interrupt or {@link #stop} ends it earlier.
    * The job of the previous share must have ended.
    */
   CopyJob start(SortBuffer buffer, SortBuffer.Share share) {
@@ -129,7 +130,7 @@ final class ShareSender implements Closeable {
     boolean hasCommands = buffer.isOrdered(batched[0]);
     // The pipeline may hold earlier commands on the same keys.
     if (hasCommands) flush();
-    checkInterrupt();
+    checkStop();
     ByteWriter batch = new ByteWriter(bytesOf(buffer, batchKeys));
     for (int i = 0; i < batchKeys; i++) buffer.writeEntry(batched[i], batch);
     RespReply reply = link.pipeline(List.of(WriteCommand.of(buffer.db(), RestoreKeysCommand.NAME, batch.finish())))
@@ -181,7 +182,7 @@ final class ShareSender implements Closeable {
 
   private void flush() throws IOException {
     if (guarded.isEmpty() && pipeline.isEmpty()) return;
-    checkInterrupt();
+    checkStop();
     if (!guarded.isEmpty()) settle(guarded, guard.send(guarded));
     if (!pipeline.isEmpty()) settle(pipeline, link.pipeline(pipeline));
     pipelineBytes = 0;
@@ -204,8 +205,11 @@ final class ShareSender implements Closeable {
     return link.mayRunLate();
   }
 
-  private static void checkInterrupt() throws InterruptedIOException {
-    if (Thread.interrupted()) throw ClusterLink.interrupted();
+  /** Ends the job before its next batch. Unlike an interrupt, this lets the job read the reply that is under way. Any thread. */
+  void stop() { isStopped = true; }
+
+  private void checkStop() throws InterruptedIOException {
+    if (isStopped || Thread.interrupted()) throw ClusterLink.interrupted();
   }
 
   /** Does not wait: the connection is closed when the current share has ended. */

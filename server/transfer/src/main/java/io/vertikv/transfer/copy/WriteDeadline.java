@@ -5,7 +5,6 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.health.MonotonicClocks;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -96,11 +95,13 @@ final class WriteDeadline {
     return false;
   }
 
-  /** Returns when no try so far can run any more. False: it has not waited, because the connection had no deadline. */
-  boolean awaitEnd() throws InterruptedIOException {
+  /** Returns when no try so far can run any more, also if the thread is interrupted. False: it has not waited, because the connection had no deadline. */
+  boolean awaitEnd() {
     if (grantedMillis == 0) return false;
-    long leftMillis = grantedMillis + grantedMillis / DRIFT_PART - millisSince(answeredNanos);
-    if (leftMillis > 0) runtime.pause(leftMillis);
+    Uninterruptible.await(() -> {
+      long leftMillis = grantedMillis + grantedMillis / DRIFT_PART - millisSince(answeredNanos);
+      if (leftMillis > 0) runtime.pause(leftMillis);
+    });
     return true;
   }
 

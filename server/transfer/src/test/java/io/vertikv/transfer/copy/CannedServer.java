@@ -211,6 +211,7 @@ public final class CannedServer implements RespLink.Opener, Closeable {
 
     @Override
     public void pause(long millis) throws InterruptedIOException {
+      if (Thread.currentThread().isInterrupted()) throw ClusterLink.interrupted();
       if (!Thread.currentThread().equals(owner)) SYSTEM.pause(millis);
       nanos.addAndGet(Duration.ofMillis(millis).toNanos());
     }

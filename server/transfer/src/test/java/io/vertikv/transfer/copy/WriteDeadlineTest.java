@@ -132,4 +132,27 @@ class WriteDeadlineTest {
     assertFails("keep missing their deadline of 60 s", () -> link.call("SET"));
     assertEquals(2, Duration.ofMillis(millis()).toMinutes());
   }
+
+  @Test
+  void anInterruptedTryEndsOnlyAfterItsDeadline() {
+    node.answering("SET", _ -> {
+      Thread.currentThread().interrupt();
+      return HANG_UP;
+    });
+    assertFails("stopped", () -> link.call("SET"));
+    assertTrue(Thread.interrupted());
+    assertEquals(11_250, millis());
+  }
+
+  @Test
+  void anInterruptedThreadBeginsNoTry() {
+    Thread.currentThread().interrupt();
+    try {
+      assertFails("stopped", () -> link.call("SET"));
+    } finally {
+      assertTrue(Thread.interrupted());
+    }
+    assertEquals(List.of(), node.heard("SET"));
+    assertEquals(0, millis());
+  }
 }

@@ -21,6 +21,7 @@ import io.vertikv.transfer.partial.MergeTally;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -240,6 +241,37 @@ class LateWritesTest extends SitesFixture {
     call(target, "FLUSHALL");
     late.deliver();
     assertEquals(RespReply.integer(0), call(target, "EXISTS a"));
+  }
+
+  /** Returns how long the loader takes to close. */
+  private Duration interruptLoad(RespLink.Opener cluster) throws IOException {
+    BulkLoader loader = new BulkLoader(cluster, 1, BUFFER_BYTES, report::lost);
+    for (byte key = 'a'; key <= 'c'; key++) loader.addString(0, new byte[]{key}, new byte[BUFFER_BYTES / 3], 0);
+    world.pass(100);
+    long interruptedNanos = punctual.nanoTime();
+    Thread.currentThread().interrupt();
+    assertRefused("stopped", loader::close);
+    assertTrue(Thread.interrupted());
+    return Duration.ofNanos(punctual.nanoTime() - interruptedNanos);
+  }
+
+  /** As when REPLICAOF names another master during a full copy. */
+  @Test
+  void anInterruptedLoadLeavesNoTryThatMayStillRun() throws IOException {
+    Site target = site("target");
+    LateRequest late = new LateRequest("RESTORE-KEYS", "never");
+    assertTrue(interruptLoad(late.around(punctual.to(target))).toSeconds() < 12);
+    call(target, "FLUSHALL");
+    late.deliver();
+    assertEquals(RespReply.integer(0), call(target, "EXISTS a"));
+  }
+
+  @Test
+  void anInterruptedLoadWaitsOnlyForAReplyThatComesSoon() throws IOException {
+    Site target = site("target");
+    call(target, "CLIENT PAUSE 500 WRITE");
+    assertTrue(interruptLoad(punctual.inside(node(target))).toSeconds() < 1);
+    assertEquals(RespReply.integer(1), call(target, "EXISTS a"));
   }
 
   @ParameterizedTest
