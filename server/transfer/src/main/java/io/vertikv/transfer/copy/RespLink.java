@@ -30,14 +30,24 @@ public final class RespLink implements Closeable {
       return null;
     }
 
+    /** What a link {@link ClusterLink#forLoad} without a token asks before it writes. An opener that wraps another one must pass this on. */
+    default WritePermit permit() {
+      return WritePermit.ALWAYS;
+    }
+
+    /** Opens the same connections, for a load that needs the given permit. */
+    default Opener needing(WritePermit permit) {
+      return new Wrapped(this, runtime(), token(), permit);
+    }
+
     /** Opens the same connections, for code in the given runtime. */
     default Opener in(CopyRuntime runtime) {
-      return new Wrapped(this, runtime, token());
+      return new Wrapped(this, runtime, token(), permit());
     }
 
     /** Opens the same connections, for links that write under the given token. */
     default Opener under(WriterToken token) {
-      return new Wrapped(this, runtime(), token);
+      return new Wrapped(this, runtime(), token, permit());
     }
 
     /** Its connections begin with this command. They work without it, unless {@code fatal} holds for the refusal. */
@@ -53,7 +63,7 @@ public final class RespLink implements Closeable {
         }
         return link;
       };
-      return new Wrapped(prepared, runtime(), token());
+      return new Wrapped(prepared, runtime(), token(), permit());
     }
 
     /** Its connections write above {@code maxmemory}, unless the node is too old or the user lacks the right. */
@@ -62,7 +72,7 @@ public final class RespLink implements Closeable {
     }
   }
 
-  private record Wrapped(Opener plain, CopyRuntime runtime, WriterToken token) implements Opener {
+  private record Wrapped(Opener plain, CopyRuntime runtime, WriterToken token, WritePermit permit) implements Opener {
     @Override
     public RespLink open() throws IOException { return plain.open(); }
   }

@@ -32,40 +32,52 @@ final class WriteDeadline {
   private static final int DRIFT_PART = 8;
 
   private final CopyRuntime runtime;
+  private final WritePermit permit;
   private long wantedMillis = MILLIS_MIN;
   /** The length of the connection's deadline; 0: it has none. */
   private long grantedMillis;
-  /** When the last answer to WRITE-DEADLINE came. */
+  /** When the last renewal had its answer. */
   private long answeredNanos;
-  private boolean hasAsked;
+  /** The permit was confirmed after that answer. */
+  private boolean isConfirmed;
   /** The node is too old, or the user lacks the permission. */
   private boolean isDenied;
   private boolean isMissing;
   /** When the first of the tries began that have missed the deadline in a row. */
   private long missingSinceNanos;
 
-  WriteDeadline(CopyRuntime runtime) { this.runtime = runtime; }
+  WriteDeadline(CopyRuntime runtime, WritePermit permit) {
+    this.runtime = runtime;
+    this.permit = permit;
+  }
 
   void connected() {
     grantedMillis = 0;
-    hasAsked = false;
+    isConfirmed = false;
     isDenied = false;
   }
 
   /** Before each try, when no reply is outstanding. False: the connection has a deadline that cannot be renewed, and must be replaced. */
   boolean renew(Exchange connection) throws IOException {
     if (!isMissing && millisSince(missingSinceNanos) > RECOVERY_MILLIS) wantedMillis = MILLIS_MIN;
-    if (isDenied) return grantedMillis == 0;
-    if (hasAsked && millisSince(answeredNanos) < RENEWAL_MILLIS) return true;
+    if (isConfirmed && millisSince(answeredNanos) < RENEWAL_MILLIS) return true;
+    isConfirmed = false;
+    if (!isDenied && !ask(connection) && grantedMillis > 0) return false;
+    answeredNanos = runtime.nanoTime();
+    permit.confirm(waitMillis());
+    isConfirmed = true;
+    return true;
+  }
+
+  /** False: the node has set no new deadline. */
+  private boolean ask(Exchange connection) throws IOException {
     RespReply reply = connection
         .run(List.of(WriteCommand.of(WriteCommand.NO_DATABASE, "WRITE-DEADLINE", wantedMillis))).getFirst();
     if (Refusal.isPassing(reply)) Refusal.unless(reply);
-    hasAsked = true;
-    answeredNanos = runtime.nanoTime();
     if (reply instanceof RespReply.Failure) {
       // The cluster version may rise.
       isDenied = !reply.is(ErrorKind.UNKNOWN_TO_SOME);
-      return grantedMillis == 0;
+      return false;
     }
     grantedMillis = wantedMillis;
     return true;
@@ -99,11 +111,13 @@ final class WriteDeadline {
   boolean awaitEnd() {
     if (grantedMillis == 0) return false;
     Uninterruptible.await(() -> {
-      long leftMillis = grantedMillis + grantedMillis / DRIFT_PART - millisSince(answeredNanos);
+      long leftMillis = waitMillis() - millisSince(answeredNanos);
       if (leftMillis > 0) runtime.pause(leftMillis);
     });
     return true;
   }
+
+  private long waitMillis() { return grantedMillis + grantedMillis / DRIFT_PART; }
 
   private long millisSince(long nanos) { return TimeUnit.NANOSECONDS.toMillis(runtime.nanoTime() - nanos); }
 }

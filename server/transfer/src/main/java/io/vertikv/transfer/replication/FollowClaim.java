@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * One order's hold on the {@link FollowRecord} and on the lease that keeps expired keys. It is taken only when a master has accepted PSYNC, so an order
- * with a wrong address or password leaves no trace. Any thread; all methods but {@link #isHeld} block.
+ * with a wrong address or password leaves no trace. Any thread; the methods that take a link block.
  */
 final class FollowClaim {
   /** So long another node can go on without a full copy. */
@@ -31,6 +31,8 @@ final class FollowClaim {
     this.shards = shards;
     this.admitted = admitted;
   }
+
+  String token() { return token; }
 
   boolean isHeld() { return lease != null; }
 

@@ -75,6 +75,8 @@ final class FollowGuard {
       return RespReply.OK;
     }
     FollowRecord record = FollowRecord.read(cluster);
+    // The node that has recorded the switch may still be waiting, or may have ended.
+    if (record.phase() == Phase.SWITCHED) FollowFence.afterSwitch(cluster);
     if (record.phase() != Phase.SWITCHED && hasLease(cluster))
       return RespReply
           .error("ERR this node follows no master, but another node does or did: send the command to that node. "
@@ -94,6 +96,7 @@ final class FollowGuard {
     if (!record.missing().isEmpty()) LOG.warn("the operator accepts that {}", record.missing());
     Ancestry.Announcement.OF_FOLLOWER.write(cluster, Ancestry.NONE);
     cluster.call("RETENTION", "DROP", Following.LEASE);
+    FollowFence.afterSwitch(cluster);
   }
 
   static RespReply outcome(String missing) {

@@ -72,7 +72,16 @@ final class Following {
 
   /** Must precede the first change of data. Returns the lease that keeps expired keys. */
   LeaseKeeper claim(ClusterLink cluster) throws IOException {
-    return claim.take(node, cluster);
+    List<String> streams = shards.stream().map(MasterShard::name).toList();
+    FollowFence.list(streams, cluster);
+    LeaseKeeper lease = claim.take(node, cluster);
+    FollowFence.afterClaim(cluster, claim.token(), streams);
+    return lease;
+  }
+
+  /** For each of the master's writes that its checkpoint does not protect. */
+  FollowLoad beginLoad(MasterShard shard) {
+    return new FollowLoad(node.cluster(), claim, shard);
   }
 
   /** Tells all nodes of a changed link. */
@@ -207,6 +216,7 @@ final class Following {
       if (!claim.switchOver(cluster, all)) return all.isEmpty() ? "another node has taken over" : all;
       for (MasterFollower follower : followers) follower.forget();
       cluster.call("RETENTION", "DROP", LEASE);
+      FollowFence.afterSwitch(cluster);
       return all;
     } catch (IOException failure) {
       followers.forEach(follower -> follower.abandon("the switch has failed: " + failure.getMessage()));

@@ -216,8 +216,10 @@ final class MasterFollower {
     applier.add(List.of(), LeaseKeeper.newName("copy"));
     applier.flush();
     source.beginCopy();
-    shard.clear(node.cluster());
-    FullCopy.store(bytes, node.cluster(), node.scratch(), shard, stream, losses);
+    try (FollowLoad load = source.beginLoad(shard)) {
+      shard.clear(load.cluster());
+      FullCopy.store(bytes, load.cluster(), node.scratch(), shard, stream, losses);
+    }
     bytes.next(trailingBytes);
     LOG.info("master {}: the full copy is complete, {} bytes", shard.master(), bytes.position());
   }
@@ -248,7 +250,9 @@ final class MasterFollower {
     applier.flush();
     while (stale.waitingCount() > 0) {
       try {
-        KeyCopier.copy(stale, shard, replicationId, node.cluster(), node::wallMillis);
+        try (FollowLoad load = source.beginLoad(shard)) {
+          KeyCopier.copy(stale, shard, replicationId, load.cluster(), node::wallMillis);
+        }
         problem = "";
         stale.committed();
         applier.flush();
@@ -298,7 +302,9 @@ final class MasterFollower {
         ours.clear();
         applier.flush();
         stale.distrustCopies();
-        shard.clearSlots(node.cluster(), db -> db == command.db() || command.name().equals("FLUSHALL"));
+        try (FollowLoad load = source.beginLoad(shard)) {
+          shard.clearSlots(load.cluster(), db -> db == command.db() || command.name().equals("FLUSHALL"));
+        }
       } else if (shard.brings(command)) {
         ours.add(command);
       }

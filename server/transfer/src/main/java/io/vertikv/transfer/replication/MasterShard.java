@@ -31,6 +31,9 @@ import java.util.function.IntPredicate;
  * @param slots null: all, it is no part of a cluster
  */
 record MasterShard(RedisServer master, BitSet slots) {
+  /** The {@link #name} of a master that is no part of a cluster. */
+  static final String OF_ALL_KEYS = "follow";
+
   /** All masters of the Redis Cluster that the server belongs to. */
   static List<MasterShard> ofCluster(RedisServer any) throws IOException {
     try (RespLink link = any.open()) {
@@ -42,7 +45,7 @@ record MasterShard(RedisServer master, BitSet slots) {
 
   /** Of its checkpoint; it outlasts a failover at the source. */
   String name() {
-    return slots == null ? "follow" : "follow-" + slots.nextSetBit(0) + "-" + Integer.toHexString(slots.hashCode());
+    return slots == null ? OF_ALL_KEYS : "follow-" + slots.nextSetBit(0) + "-" + Integer.toHexString(slots.hashCode());
   }
 
   /** All masters of a cluster have the same libraries and search indexes, so those of one master are taken. */

@@ -134,6 +134,26 @@ class WriteDeadlineTest {
   }
 
   @Test
+  void nothingIsWrittenUnderADeadlineThatThePermitHasNotConfirmed() throws IOException {
+    node.on("PERMIT", "-TRYAGAIN later", "+OK", "-CHECKPOINT withdrawn").on("SET", "+OK").on(LoadLimits.ALLOW, "+OK");
+    ClusterLink permitted = ClusterLink.forLoad(
+        LoadLimits.lifted(node.needing(waitMillis -> node.open().call("PERMIT", waitMillis))));
+    permitted.call("SET");
+    node.runtime().pause(1_000);
+    assertFails("withdrawn", () -> permitted.call("SET"));
+    assertEquals(List.of(LoadLimits.ALLOW, "WRITE-DEADLINE 10000", "PERMIT 11250", "WRITE-DEADLINE 10000",
+        "PERMIT 11250", "SET", "WRITE-DEADLINE 10000", "PERMIT 11250"), node.heard(""));
+  }
+
+  @Test
+  void aLinkWithoutADeadlineStillAsksItsPermit() {
+    node.on("WRITE-DEADLINE", "-ERR unknown command").on("PERMIT", "-CHECKPOINT withdrawn");
+    ClusterLink permitted = ClusterLink.forLoad(node.needing(waitMillis -> node.open().call("PERMIT", waitMillis)));
+    assertFails("withdrawn", () -> permitted.call("SET"));
+    assertEquals(List.of("WRITE-DEADLINE 10000", "PERMIT 0"), node.heard(""));
+  }
+
+  @Test
   void anInterruptedTryEndsOnlyAfterItsDeadline() {
     node.answering("SET", _ -> {
       Thread.currentThread().interrupt();
