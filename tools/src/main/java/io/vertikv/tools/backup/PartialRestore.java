@@ -68,7 +68,7 @@ record PartialRestore(PartOptions part, BackupMoment moment, ClusterOptions opti
     }
     report.ifStopped("Only some of the keys are restored. Each is whole, and the command can be repeated.");
     MergeTally tally = new MergeTally(part.ifExists(), report);
-    try (KeyMerge merge = new KeyMerge(cluster, tally)) {
+    try (KeyMerge merge = new KeyMerge(cluster.needing(report.writes()), tally)) {
       copy(replay, merge);
     } catch (IOException failure) {
       throw new IOException(failure.getMessage() + ". Restored so far: at least " + tally

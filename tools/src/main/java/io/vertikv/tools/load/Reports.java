@@ -19,7 +19,7 @@ public final class Reports {
   /** Returns the exit code. */
   public static int run(CommandLine command, Work work) {
     Report report = new Report(command.getOut(), command.getErr());
-    try (StopNotice notice = new StopNotice(command.getErr(), report::leftBehind)) {
+    try (StopNotice notice = new StopNotice(command.getErr(), report::leftBehind, report.writes()::stop)) {
       return run(work, report, notice);
     } catch (IllegalArgumentException refused) {
       report.warn(refused.getMessage());

@@ -59,7 +59,8 @@ public final class ClusterLink implements Closeable {
 
   /** For writes that no checkpoint protects. Without a token, a try of unknown outcome returns only after its {@link WriteDeadline}, even after an interrupt. */
   public static ClusterLink forLoad(RespLink.Opener opener) {
-    return new ClusterLink(opener, PATIENCE, opener.token() == null ? new WriteDeadline(opener.runtime(), opener.permit()) : null);
+    return new ClusterLink(opener, PATIENCE,
+        opener.token() == null ? new WriteDeadline(opener.runtime(), opener.permit()) : null);
   }
 
   public CopyRuntime runtime() { return opener.runtime(); }

@@ -206,7 +206,9 @@ final class ShareSender implements Closeable {
   }
 
   /** Ends the job before its next batch. Unlike an interrupt, this lets the job read the reply that is under way. Any thread. */
-  void stop() { isStopped = true; }
+  void stop() {
+    isStopped = true;
+  }
 
   private void checkStop() throws InterruptedIOException {
     if (isStopped || Thread.interrupted()) throw ClusterLink.interrupted();

@@ -88,7 +88,8 @@ final class WriteDeadline {
     boolean missed = hasMiss(replies);
     if (missed && !isMissing) missingSinceNanos = beganNanos;
     isMissing = missed;
-    if (missed && millisSince(missingSinceNanos) > wantedMillis / 2) wantedMillis = Math.min(2 * wantedMillis, MILLIS_MAX);
+    if (missed && millisSince(missingSinceNanos) > wantedMillis / 2)
+      wantedMillis = Math.min(2 * wantedMillis, MILLIS_MAX);
   }
 
   /** After {@link #answered}. @throws Refusal tries have missed for so long, the last one even the longest deadline */

@@ -140,7 +140,8 @@ public final class FileImport implements IndexListener, Closeable {
 
   private void load() throws IOException {
     try (
-        BulkLoader bulk = new BulkLoader(cluster, loading.connections(), BulkLoader.largeBufferBytes(), report::lost)) {
+        BulkLoader bulk = new BulkLoader(cluster.needing(report.writes()), loading.connections(),
+            BulkLoader.largeBufferBytes(), report::lost)) {
       loader = bulk;
       // Nothing is read while sorted keys are sent, and a master ends a transfer that stalls.
       if (file.isRegular()) sortInFile();

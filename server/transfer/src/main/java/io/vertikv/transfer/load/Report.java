@@ -45,6 +45,7 @@ public final class Report {
   private final long beganNanos;
   private volatile long toldNanos;
   private final AtomicLong losses = new AtomicLong();
+  private final StoppableWrites writes;
   private volatile String leftBehind = "Nothing was changed.";
 
   public Report(PrintWriter out, PrintWriter err) { this(new Printed(out, err), System::nanoTime, 0); }
@@ -53,6 +54,7 @@ public final class Report {
   public Report(Lines lines, LongSupplier nanoTime, long elapsedMillis) {
     this.lines = lines;
     this.nanoTime = nanoTime;
+    writes = new StoppableWrites(nanoTime);
     toldNanos = nanoTime.getAsLong();
     beganNanos = toldNanos - TimeUnit.MILLISECONDS.toNanos(elapsedMillis);
   }
@@ -90,6 +92,9 @@ public final class Report {
 
   /** See {@link #ifStopped}. */
   public String leftBehind() { return leftBehind; }
+
+  /** The permit for the command's loads beside clients. */
+  public StoppableWrites writes() { return writes; }
 
   public void lost(String what) {
     losses.incrementAndGet();

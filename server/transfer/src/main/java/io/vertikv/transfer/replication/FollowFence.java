@@ -81,6 +81,7 @@ final class FollowFence {
     String stored;
     do {
       stored = cluster.checkpoint(stream);
-    } while (!stored.isEmpty() && isOurs.test(FollowRecord.read(cluster)) && !cluster.moveCheckpoint(stream, stored, ""));
+    } while (!stored.isEmpty() && isOurs.test(FollowRecord.read(cluster))
+        && !cluster.moveCheckpoint(stream, stored, ""));
   }
 }

@@ -80,7 +80,8 @@ final class FollowLoad implements WritePermit, Closeable {
   }
 
   private void requireOnRecord() throws IOException {
-    if (!claim.isOnRecord(link)) throw new Refusal(ErrorKind.CHECKPOINT, "another node has taken over or ended following");
+    if (!claim.isOnRecord(link))
+      throw new Refusal(ErrorKind.CHECKPOINT, "another node has taken over or ended following");
   }
 
   /** When no write of the load can run any more. A notice that stays only makes another node wait. */
