@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.load.StoppableWrites;
+import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
@@ -32,7 +32,7 @@ class StopNoticeTest {
 
   @Test
   @Tag("slow")
-  void theProcessOfALoadThatGetsNoAnswerOutlastsItsDeadline() throws Refusal {
+  void theProcessOfALoadThatGetsNoAnswerOutlastsItsDeadline() throws InterruptedIOException {
     writes.confirm(1_500);
     writes.confirm(100);
     long beganNanos = System.nanoTime();
@@ -41,11 +41,12 @@ class StopNoticeTest {
     }
     assertTrue(Duration.ofNanos(System.nanoTime() - beganNanos).toMillis() >= 6_500);
     assertEquals(NOTICE + " A write may still be applied within 2 s; waiting for that.", said.toString().strip());
-    assertThrows(Refusal.class, () -> writes.confirm(100));
+    assertThrows(InterruptedIOException.class, () -> writes.confirm(100));
+    assertTrue(Thread.interrupted());
   }
 
   @Test
-  void aLoadThatHasEndedNeedsNoWait() throws Refusal {
+  void aLoadThatHasEndedNeedsNoWait() throws InterruptedIOException {
     writes.confirm(600_000);
     StopNotice notice = notice();
     notice.close();

@@ -292,7 +292,8 @@ public final class ClusterLink implements Closeable {
         return attempt.run();
       } catch (IOException failure) {
         boolean stays = failure instanceof Refusal refusal && !refusal.isPassing()
-            || failure instanceof ProtocolException || failure instanceof WriterToken.Lost;
+            || failure instanceof ProtocolException || failure instanceof WriterToken.Lost
+            || failure instanceof WriteDeadline.Unmet;
         // One slow try may use up the patience, and the next has a longer deadline.
         if (failure instanceof Refusal refusal
             && (refusal.is(ErrorKind.LOCK_TIMEOUT) || refusal.is(ErrorKind.PAST_DEADLINE))

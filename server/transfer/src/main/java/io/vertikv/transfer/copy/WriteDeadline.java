@@ -92,11 +92,10 @@ final class WriteDeadline {
       wantedMillis = Math.min(2 * wantedMillis, MILLIS_MAX);
   }
 
-  /** After {@link #answered}. @throws Refusal tries have missed for so long, the last one even the longest deadline */
-  void checkMisses(Duration patience) throws Refusal {
+  /** After {@link #answered}. @throws Unmet tries have missed for so long, the last one even the longest deadline */
+  void checkMisses(Duration patience) throws Unmet {
     if (isMissing && grantedMillis == MILLIS_MAX && millisSince(missingSinceNanos) > patience.toMillis())
-      throw new Refusal("ERR the writes keep missing their deadline of " + Duration.ofMillis(MILLIS_MAX).toSeconds()
-          + " s: the network or the cluster is too slow, or a leader has no direct link to the connection's node");
+      throw new Unmet();
   }
 
   /** A block has the refusal among its replies. */
@@ -121,4 +120,14 @@ final class WriteDeadline {
   private long waitMillis() { return grantedMillis + grantedMillis / DRIFT_PART; }
 
   private long millisSince(long nanos) { return TimeUnit.NANOSECONDS.toMillis(runtime.nanoTime() - nanos); }
+
+  /** Ends the load. It is no {@link Refusal}, which a load may blame on one value and go on. */
+  static final class Unmet extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    Unmet() {
+      super("the writes keep missing their deadline of " + Duration.ofMillis(MILLIS_MAX).toSeconds()
+          + " s: the network or the cluster is too slow, or a leader has no direct link to the connection's node");
+    }
+  }
 }

@@ -12,7 +12,7 @@ public interface WritePermit {
 
   /**
    * @param waitMillis after so long the writes under this deadline can run no more; 0: they have no deadline
-   * @throws Refusal the permit is withdrawn
+   * @throws IOException nothing may be written under it
    */
   void confirm(long waitMillis) throws IOException;
 }

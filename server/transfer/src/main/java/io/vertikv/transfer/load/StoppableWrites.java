@@ -1,7 +1,8 @@
 package io.vertikv.transfer.load;
 
-import io.vertikv.transfer.copy.Refusal;
+import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.WritePermit;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -18,8 +19,8 @@ public final class StoppableWrites implements WritePermit {
   }
 
   @Override
-  public synchronized void confirm(long waitMillis) throws Refusal {
-    if (isStopped) throw new Refusal("ERR it was stopped");
+  public synchronized void confirm(long waitMillis) throws InterruptedIOException {
+    if (isStopped) throw ClusterLink.interrupted();
     long nanos = nanoTime.getAsLong() + Duration.ofMillis(waitMillis).toNanos();
     if (nanos - endNanos > 0) endNanos = nanos;
   }

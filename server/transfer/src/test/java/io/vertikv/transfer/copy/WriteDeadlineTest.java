@@ -4,6 +4,7 @@ import static io.vertikv.transfer.copy.CannedServer.HANG_UP;
 import static io.vertikv.transfer.copy.CannedServer.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.reply.ErrorKind;
@@ -129,7 +130,7 @@ class WriteDeadlineTest {
   @Test
   void aLinkWhoseClockNoLeaderKnowsFailsAfterTwoMinutes() {
     node.on("SET", MISSED);
-    assertFails("keep missing their deadline of 60 s", () -> link.call("SET"));
+    assertThrows(WriteDeadline.Unmet.class, () -> link.call("SET"));
     assertEquals(2, Duration.ofMillis(millis()).toMinutes());
   }
 
