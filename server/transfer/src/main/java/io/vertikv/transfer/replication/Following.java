@@ -164,10 +164,14 @@ final class Following {
     throw failure;
   }
 
-  private void stopThreads() throws InterruptedException {
+  private void interruptThreads() throws InterruptedException {
     omissions.stop();
     heartbeat.interrupt();
     followers.forEach(MasterFollower::interrupt);
+  }
+
+  private void stopThreads() throws InterruptedException {
+    interruptThreads();
     for (MasterFollower follower : followers) follower.join();
     heartbeat.join();
   }
@@ -180,6 +184,22 @@ final class Following {
   /** Lease and checkpoints stay for the next order, here or at another node. */
   void pause() throws InterruptedException {
     stopThreads();
+    release();
+  }
+
+  /**
+   * Like {@link #pause}, but does not wait out the deadline of a flush or a copy, which would use up the time in which the node drains its
+   * clients. The load's notice stays, so the next follower waits instead.
+   */
+  void stopWithNode() throws InterruptedException {
+    interruptThreads();
+    long endNanos = System.nanoTime() + FAREWELL.toNanos();
+    for (MasterFollower follower : followers) follower.joinUntil(endNanos);
+    heartbeat.join();
+    release();
+  }
+
+  private void release() {
     try (ClusterLink cluster = new ClusterLink(node.cluster(), FAREWELL)) {
       claim.release(cluster, losses());
       withdraw(cluster);

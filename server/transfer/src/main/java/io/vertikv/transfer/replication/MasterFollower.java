@@ -167,6 +167,9 @@ final class MasterFollower {
       descend(Lineage.namedIn(start.replicationId()).then(told), cluster);
       LeaseKeeper lease = source.claim(cluster);
       lease.check();
+      // A former follower can move it until it notices the claim, which may have waited a minute for its loads.
+      if (!cluster.checkpoint(shard.name()).equals(applier.checkpoint()))
+        throw new IOException("the checkpoint has moved while this node took over");
       LOG.info("master {}: {} at offset {}", shard.master(), start.full() ? "a full copy begins" : "going on",
           start.offset());
       if (start.full() || stalledAt != start.offset()) problem = "";
@@ -393,6 +396,11 @@ final class MasterFollower {
   /** After {@link #interrupt}: returns when nothing more is written. */
   void join() throws InterruptedException {
     thread.join();
+  }
+
+  /** @param endNanos by {@link System#nanoTime} */
+  void joinUntil(long endNanos) throws InterruptedException {
+    TimeUnit.NANOSECONDS.timedJoin(thread, endNanos - System.nanoTime());
   }
 
   /** After {@link #join}: no follower is to go on from here. Blocks. */

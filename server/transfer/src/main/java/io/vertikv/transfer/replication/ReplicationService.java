@@ -164,7 +164,7 @@ public final class ReplicationService implements RedisReplication {
     feeds.forEach(ReplicaFeed::stop);
     return vertx.executeBlocking(() -> {
       saver.stop(FAREWELL);
-      if (orders.awaitEnd(FAREWELL) && following != null) following.pause();
+      if (orders.awaitEnd(FAREWELL) && following != null) following.stopWithNode();
       for (ReplicaFeed feed : feeds) feed.awaitEnd(FAREWELL);
       return null;
     });

@@ -157,13 +157,17 @@ class StalledFollowerTest {
     return shard;
   }
 
-  /** No heartbeat is started, and the record is old enough for a takeover when this returns. */
-  private void stallBefore(String request, MasterShard shard) throws Exception {
-    ReplicationService.Host node = host(node(line -> {
+  private ReplicationService.Host stallingHost(String request) {
+    return host(node(line -> {
       if (!line.matches(request)) return;
       stalled.complete(null);
       woken.join();
     }), 1);
+  }
+
+  /** No heartbeat is started, and the record is old enough for a takeover when this returns. */
+  private void stallBefore(String request, MasterShard shard) throws Exception {
+    ReplicationService.Host node = stallingHost(request);
     following = order(node, shard);
     follower = new MasterFollower(node, following, shard, Ancestry.NONE);
     follower.start();
@@ -228,6 +232,30 @@ class StalledFollowerTest {
     stallBefore(request, shard);
     assertTrue(order(host(secondNode, 2), shard).finish().startsWith("nothing was copied"));
     assertEquals(NOTHING, wake());
+  }
+
+  @Test
+  void aSuccessorGoesOnFromACheckpointThatMovesWhileItTakesOver() throws Exception {
+    MasterShard shard = masterOfACluster();
+    stallBefore("REPLAY " + FollowRecord.NAME + " .+", shard);
+    link.call("REPLAY", shard.name(), "1 " + ID + " 100 0", "1 " + ID + " 200 0");
+    assertEquals("SET", wake());
+  }
+
+  @Test
+  void aNodeThatStopsLeavesTheWaitForItsFlushToTheNextFollower() throws Exception {
+    MasterShard shard = wholeMaster();
+    ReplicationService.Host node = stallingHost("FLUSHALL");
+    following = order(node, shard);
+    follower = new MasterFollower(node, following, shard, Ancestry.NONE);
+    following.start();
+    stalled.get();
+
+    following.stopWithNode();
+
+    assertEquals(0, time.nanoTime());
+    order(host(secondNode, 2), shard).claim(link).leave();
+    assertEquals(Duration.ofMillis(11_250), Duration.ofNanos(time.nanoTime()));
   }
 
   @Test

@@ -33,7 +33,6 @@ final class WholeScope implements CheckScope {
   }
 
   /** Returns whether a replica has come or gone. One that moves to another loop does both. */
-  @SuppressWarnings("ReferenceEquality") // to compare the elements would cost what the snapshots save
   private boolean takeSnapshots() {
     boolean changed = false;
     List<SimNode> nodes = cluster.nodes();
