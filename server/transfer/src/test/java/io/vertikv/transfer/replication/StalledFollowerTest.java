@@ -129,7 +129,7 @@ class StalledFollowerTest {
     return reply;
   }
 
-  /** Its cluster is too old for the mark of a full copy. */
+  /** The cluster is too old for the mark of a full copy. */
   private ReplicationService.Host host(RespLink.Opener sessions, long store) {
     FrontEnd frontEnd = FrontEnds.create(RespConfig.defaults(),
         new CommandTable(Stream.of(ConnectionCommands.TABLE, TransactionCommands.TABLE).flatMap(List::stream).toList()),

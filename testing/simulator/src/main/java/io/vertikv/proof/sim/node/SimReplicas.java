@@ -47,7 +47,7 @@ public final class SimReplicas {
     snapshot = null;
   }
 
-  /** The same list until a replica comes or goes. */
+  /** Returns the same list until a replica comes or goes. */
   List<SimReplica> snapshot() {
     if (snapshot == null) snapshot = List.copyOf(held.values());
     return snapshot;
