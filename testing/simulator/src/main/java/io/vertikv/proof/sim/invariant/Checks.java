@@ -37,37 +37,22 @@ public final class Checks {
   static final class LogMatching implements Check {
     private static final int EVERY = 64;
     private static final int ENTRIES_MAX = 200;
-    /** Logs whose ends have not moved are compared at one in so many due looks. */
-    private static final int UNMOVED_EVERY = 16;
-    private final Map<Long, List<HeldLog>> compared = new HashMap<>();
     private int looks;
 
     @Override
     public void look(SimCluster cluster) {
       if (!cluster.scope().isDue(++looks, EVERY)) return;
-      if (cluster.scope().isDue(looks, EVERY * UNMOVED_EVERY)) compared.clear();
       Map<Long, List<HeldLog>> byRegion = new HashMap<>();
-      for (SimReplica replica : cluster.scope().related())
-        byRegion.computeIfAbsent(replica.region(), _ -> new ArrayList<>()).add(HeldLog.of(replica));
-      byRegion.forEach((region, logs) -> {
-        if (!logs.equals(compared.put(region, logs))) compareAll(logs);
-      });
-    }
-
-    private record HeldLog(SimReplica replica, long first, long last, long lastTerm) {
-      static HeldLog of(SimReplica replica) {
-        long last = replica.group().status().lastIndex();
-        return new HeldLog(replica, replica.log().firstIndex(), last, replica.group().logTerm(last));
+      for (SimReplica replica : cluster.scope().related()) {
+        HeldLog right = new HeldLog(replica, replica.log().firstIndex(), replica.group().status().lastIndex());
+        List<HeldLog> before = byRegion.computeIfAbsent(replica.region(), _ -> new ArrayList<>());
+        for (HeldLog left : before)
+          compare(left.replica, replica, Math.max(left.first, right.first), Math.min(left.last, right.last));
+        before.add(right);
       }
     }
 
-    private static void compareAll(List<HeldLog> logs) {
-      for (int i = 1; i < logs.size(); i++) {
-        HeldLog right = logs.get(i);
-        for (HeldLog left : logs.subList(0, i))
-          compare(left.replica, right.replica, Math.max(left.first, right.first), Math.min(left.last, right.last));
-      }
-    }
+    private record HeldLog(SimReplica replica, long first, long last) {}
 
     private static void compare(SimReplica left, SimReplica right, long first, long last) {
       boolean agreed = false;

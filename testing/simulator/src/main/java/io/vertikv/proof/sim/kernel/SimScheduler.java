@@ -16,7 +16,7 @@ public final class SimScheduler {
     }
   }
 
-  /** Most events are due within this time, and are quicker to find apart from the thousands of deadlines and timers. */
+  /** Events that are due within this time have a queue of their own, which distant deadlines and timers do not deepen. */
   private static final long SOON_NANOS = 10 * MILLI;
 
   private final PriorityQueue<Event> soon = new PriorityQueue<>();
