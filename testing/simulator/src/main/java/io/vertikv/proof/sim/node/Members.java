@@ -3,7 +3,6 @@ package io.vertikv.proof.sim.node;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.StoreRecord;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /** The nodes that belong to a cluster, by the records of all running stores. */
@@ -23,15 +22,8 @@ public final class Members {
   private static List<SimNode> select(SimCluster cluster, Predicate<StoreLife> wanted) {
     if (!cluster.profile().placement().present()) return cluster.living();
     return cluster.living().stream().filter(node -> cluster.living().stream().filter(SimNode::up).allMatch(other -> {
-      Map<Long, StoreRecord> records = other.store().replicas().oracle().oracle().cluster().stores();
-      StoreRecord record = records.get(node.id());
-      return record == null ? !hasLostItsName(node, cluster, records) : wanted.test(record.life());
+      StoreRecord record = other.store().replicas().oracle().oracle().cluster().stores().get(node.id());
+      return record == null ? !cluster.programs().isRefused(node) : wanted.test(record.life());
     })).toList();
-  }
-
-  /** A store that was replaced before it had registered has no record, and placement refuses it when it returns. */
-  private static boolean hasLostItsName(SimNode node, SimCluster cluster, Map<Long, StoreRecord> records) {
-    return cluster.living().stream()
-        .anyMatch(other -> other.predecessor() == node.id() && records.containsKey(other.id()));
   }
 }

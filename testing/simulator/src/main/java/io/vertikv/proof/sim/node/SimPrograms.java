@@ -134,13 +134,14 @@ public final class SimPrograms {
   }
 
   /**
-   * Nothing holds the cluster's version back, so it must have risen, and every store must know, except one that can never be a member.
+   * Nothing holds the cluster's version back, so it must have risen, and every store must know, except one that is removed or refused.
    * A store that was lost may have run anything.
    */
   public boolean risen() {
     if (!present || cluster.living().size() < cluster.nodes().size()) return true;
-    return cluster.nodes().stream().map(SimNode::id)
-        .allMatch(store -> stores.get(store).remembered == Feature.NEWEST || isRemoved(store) || hasLostItsName(store));
+    return cluster.nodes().stream()
+        .allMatch(
+            node -> stores.get(node.id()).remembered == Feature.NEWEST || isRemoved(node.id()) || isRefused(node));
   }
 
   /** By any record of the cluster: nobody comes back from that. */
@@ -149,9 +150,21 @@ public final class SimPrograms {
   }
 
   /** The store was lost before it had registered, and its successor has registered under its name. Placement refuses such a store. */
-  public boolean hasLostItsName(long store) {
+  private boolean hasLostItsName(long store) {
     return recordsOf(store).findAny().isEmpty() && cluster.nodes().stream()
         .anyMatch(node -> node.predecessor() == store && recordsOf(node.id()).findAny().isPresent());
+  }
+
+  /** Placement refuses the second running store of a name, which is the predecessor or the successor. A refused store has no record. */
+  public boolean isRefused(SimNode node) {
+    return hasLostItsName(node.id()) || runsBesideHolderOfName(node);
+  }
+
+  /** The lost store has returned before the new one has replaced it. */
+  private boolean runsBesideHolderOfName(SimNode node) {
+    return recordsOf(node.id()).findAny().isEmpty() && recordsOf(node.predecessor()).findAny().isPresent()
+        && recordsOf(node.predecessor()).allMatch(holder -> holder.life().stays())
+        && cluster.node(node.predecessor()).up();
   }
 
   private Stream<StoreRecord> recordsOf(long store) {

@@ -11,7 +11,7 @@ public final class SimUsage {
 
   SimUsage(SimCluster cluster) { this.cluster = cluster; }
 
-  /** From here on the only load is one that keeps the loops of a store that leads all regions busy for this share of the time. */
+  /** From here on the only load is one that keeps the loops of a store that leads all {@link #gatherable} regions busy for this share of the time. */
   public void fix(int permille) {
     fixedPermille = OptionalInt.of(permille);
   }
@@ -23,8 +23,23 @@ public final class SimUsage {
         measured.misses());
   }
 
+  /**
+   * How many regions the store leads once the leaders have gathered on it. Only {@code evict-leaders} moves the leaders of a drained store,
+   * so they stay while an operator has paused that scheduler.
+   */
+  public long gatherable(SimStore store) {
+    long all = cluster.ledger().all().size();
+    if (cluster.profile().placement().evictsLeaders()) return all;
+    return all - store.replicas().oracle().oracle().cluster().stores().values().stream()
+        .filter(other -> other.draining() && other.id() != store.id()).map(other -> cluster.node(other.id()))
+        .filter(SimNode::up).mapToLong(node -> led(node.store())).sum();
+  }
+
+  public static long led(SimStore store) {
+    return store.replicas().all().stream().filter(replica -> replica.group().leads()).count();
+  }
+
   private int share(SimStore store, int permille) {
-    long led = store.replicas().all().stream().filter(replica -> replica.group().leads()).count();
-    return Math.clamp(permille * led / Math.max(1, cluster.ledger().all().size()), 0, StoreUsage.FULL);
+    return Math.clamp(permille * led(store) / Math.max(1, gatherable(store)), 0, StoreUsage.FULL);
   }
 }

@@ -12,6 +12,7 @@ import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
+import io.vertikv.proof.sim.node.SimUsage;
 import io.vertikv.proof.sim.profile.SimFeature;
 import java.util.Map;
 import java.util.Optional;
@@ -50,12 +51,6 @@ public final class LayoutTrial {
     return cluster.profile().placement().gathersLeaders() && stores <= record.replicas();
   }
 
-  /** The lost store has returned before the new one has replaced it. Placement refuses the second running store of a name. */
-  private boolean runsBesideHolderOfName(SimNode node, ClusterState record) {
-    StoreRecord holder = record.stores().get(node.predecessor());
-    return holder != null && holder.life().stays() && cluster.node(holder.id()).up();
-  }
-
   /** Throws {@code SimViolation}. */
   public void run() {
     cluster.nodes().forEach(SimNode::endLingeringFaults);
@@ -63,7 +58,7 @@ public final class LayoutTrial {
     await("the record lacks a store, or has another number of replicas", () -> placement()
         .map(PlacementQueries::record).filter(record -> record.replicas() == ReplicaCount.REPLICAS
             && cluster.nodes().stream().allMatch(node -> record.stores().containsKey(node.id())
-                || cluster.programs().hasLostItsName(node.id()) || runsBesideHolderOfName(node, record)))
+                || cluster.programs().isRefused(node)))
         .isPresent());
     await("the layout is not the one that the setting and the stores call for", () -> placement()
         .filter(overview -> overview.layout().plan().isGathered() == mayGather(cluster, overview.record()))
@@ -77,9 +72,9 @@ public final class LayoutTrial {
     expectGathered();
     cluster.usage().fix(MIDDLING_PERMILLE);
     expectRest();
-    if (cluster.ledger().all().size() < 2) return;
+    if (cluster.ledger().all().size() < 2 || areAllHeldByPause()) return;
     cluster.usage().fix(StoreUsage.FULL);
-    await("the leaders do not spread under overload", this::isSpread);
+    await("the leaders do not spread under overload", () -> isSpread() || areAllHeldByPause());
     cluster.trace().note(0, "has spread the leaders of an overloaded store", 0, 0);
     expectRest();
     cluster.usage().fix(0);
@@ -88,16 +83,14 @@ public final class LayoutTrial {
 
   private void expectGathered() {
     await("the leaders do not gather without load", () -> cluster.living().stream()
-        .anyMatch(node -> node.leadsPlacement() && led(node) + heldByPause(node) == cluster.ledger().all().size()));
+        .anyMatch(node -> node.leadsPlacement()
+            && SimUsage.led(node.store()) == cluster.usage().gatherable(node.store())));
     cluster.trace().note(0, "has gathered all leaders and placement", 0, 0);
   }
 
-  /** Only {@code evict-leaders} moves the leaders of a drained store, so they stay while an operator has paused it. */
-  private long heldByPause(SimNode leading) {
-    if (cluster.profile().placement().evictsLeaders()) return 0;
-    return placement().stream().flatMap(overview -> overview.record().stores().values().stream())
-        .filter(store -> store.draining() && store.id() != leading.id())
-        .mapToLong(store -> led(cluster.node(store.id()))).sum();
+  /** Drained stores lead all regions and keep them, so no load can reach the store on which leaders gather. */
+  private boolean areAllHeldByPause() {
+    return cluster.living().stream().anyMatch(node -> cluster.usage().gatherable(node.store()) == 0);
   }
 
   /**
@@ -139,10 +132,6 @@ public final class LayoutTrial {
       if (replica.group().leads()) stores.put(replica.region(), replica.store().id());
     for (SimNode node : cluster.living()) if (node.leadsPlacement()) stores.put(0L, node.id());
     return stores;
-  }
-
-  private static long led(SimNode node) {
-    return node.store().replicas().all().stream().filter(replica -> replica.group().leads()).count();
   }
 
   private Optional<PlacementQueries> placement() {

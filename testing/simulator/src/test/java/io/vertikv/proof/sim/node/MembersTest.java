@@ -33,5 +33,19 @@ class MembersTest {
     assertEquals(List.of(1L, 2L, 3L, 5L), ids(Members.staying(cluster)));
   }
 
+  @Test
+  void aSuccessorIsRefusedAndNoMemberWhileItsPredecessorRuns() {
+    SimNode holder = cluster.node(3);
+    cluster.lose(holder);
+    cluster.returnEmpty(holder);
+    holder.lost(false);
+    cluster.restart(holder);
+    quiet.runUntil(() -> cluster.node(4).store().placement().standing() instanceof StoreStanding.Waiting waiting
+        && waiting.reason().contains("runs under the name store-3"));
+
+    assertEquals(List.of(1L, 2L, 3L), ids(Members.notRemoved(cluster)));
+    assertEquals(List.of(1L, 2L, 3L), ids(Members.staying(cluster)));
+  }
+
   private static List<Long> ids(List<SimNode> nodes) { return nodes.stream().map(SimNode::id).toList(); }
 }
