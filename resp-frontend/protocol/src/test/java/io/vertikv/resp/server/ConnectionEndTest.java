@@ -3,6 +3,9 @@ package io.vertikv.resp.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.resp.node.RespConfig;
+import io.vertikv.resp.node.RespConfig.Limits;
+import io.vertikv.store.admission.AdmissionLimits;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,11 +15,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a client sent before its connection ended is run, however it ended, and answered as long as somebody may read. */
 class ConnectionEndTest {
   private static final int MANY = 30_000;
+  /** An overloaded node drops the waiting commands of a client that has gone. With this queue, no machine is slow enough to count as overloaded. */
+  private static final RespConfig NEVER_OVERLOADED = TestServer.config()
+      .withLimits(Limits.defaults().withAdmission(AdmissionLimits.DEFAULT.withQueueMillis(3_600_000)));
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2})
   void aPipelineIsRunAndAnsweredWhenItsSenderHasEndedHisSide(long seed) {
-    try (TestServer server = TestServer.start(TestServer.config(), seed, 1); Wire wire = server.connect()) {
+    try (TestServer server = TestServer.start(NEVER_OVERLOADED, seed, 1); Wire wire = server.connect()) {
       Thread.ofPlatform().start(() -> wire.send(sets(MANY)).endOutput());
       assertEquals("+OK\r\n".repeat(MANY), wire.untilClosed());
       assertEquals(MANY, keys(server));
@@ -47,7 +53,7 @@ class ConnectionEndTest {
   /** Nobody reads the replies, and the system tells the server so in the middle of its work: by a reset. */
   @Test
   void aPipelineIsRunWhenItsSenderIsGone() {
-    try (TestServer server = TestServer.start()) {
+    try (TestServer server = TestServer.start(NEVER_OVERLOADED, 0, 1)) {
       try (Wire wire = server.connect()) {
         wire.send("SET first 1\r\n");
         assertEquals("OK", wire.reply());
