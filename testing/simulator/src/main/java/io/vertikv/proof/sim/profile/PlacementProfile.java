@@ -94,6 +94,8 @@ public final class PlacementProfile {
 
   public boolean evictsLeaders() { return present && schedulers.contains(SchedulerName.EVICT_LEADERS); }
 
+  public boolean merges() { return present && schedulers.contains(SchedulerName.MERGE); }
+
   /** Whether the stores report, at this time of the faults, a load that is too high for one store. */
   public boolean isOverloaded(long nowNanos) {
     return overloadRounds > 0 && nowNanos / FaultProfile.ROUND_NANOS / overloadRounds % 2 == 1;

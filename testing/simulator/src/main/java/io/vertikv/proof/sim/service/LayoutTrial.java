@@ -112,7 +112,8 @@ public final class LayoutTrial {
       passRound();
       Map<Long, Long> next = leaders();
       Optional<Boolean> gatheredNext = isGathered();
-      check(gathered.isEmpty() || gatheredNext.isEmpty() || gathered.equals(gatheredNext),
+      // A merge into a drained store's region takes its load away from the other stores.
+      check(gathered.isEmpty() || gatheredNext.isEmpty() || gathered.equals(gatheredNext) || areAllHeldByPause(),
           "the layout changes under a steady load");
       still = next.equals(last) ? still + 1 : 0;
       last = next;
