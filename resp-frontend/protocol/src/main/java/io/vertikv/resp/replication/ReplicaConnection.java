@@ -2,6 +2,7 @@ package io.vertikv.resp.replication;
 
 import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.store.loop.Loop;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongConsumer;
 
 /** A client that has said REPLCONF or PSYNC, for the thread that feeds it. It stays a session: CLIENT KILL and changes of its user end it. */
@@ -94,13 +95,21 @@ public final class ReplicaConnection {
 
   public void feed() { fed = true; }
 
-  /** Any thread. @param unsent hears, on the session's loop, how many bytes the kernel has yet to take; -1: the connection has ended */
+  /** Any thread. @param unsent hears, on the session's loop if that still runs, how many bytes the kernel has yet to take; -1: the connection has ended */
   public void send(byte[] bytes, LongConsumer unsent) {
-    session.loop().execute(() -> unsent.accept(session.sendUnasked(bytes)));
+    try {
+      session.loop().execute(() -> unsent.accept(session.sendUnasked(bytes)));
+    } catch (RejectedExecutionException _) {
+      unsent.accept(-1);
+    }
   }
 
   /** Any thread. @param orderly what was sent leaves first */
   public void close(boolean orderly) {
-    session.loop().execute(orderly ? session::closeAfterReplies : session::close);
+    try {
+      session.loop().execute(orderly ? session::closeAfterReplies : session::close);
+    } catch (RejectedExecutionException _) {
+      // The node has stopped before the feed, and its loop has closed the connection.
+    }
   }
 }

@@ -9,7 +9,6 @@ import io.vertikv.transfer.copy.WritePermit;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.ProtocolException;
-import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -44,7 +43,6 @@ final class FollowLoad implements WritePermit, Closeable {
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(FollowLoad.class);
-  private static final Duration FAREWELL = Duration.ofSeconds(2);
 
   private final RespLink.Opener cluster;
   private final ClusterLink link;
@@ -88,7 +86,7 @@ final class FollowLoad implements WritePermit, Closeable {
   @Override
   public synchronized void close() {
     boolean interrupted = Thread.interrupted();
-    try (link; ClusterLink last = new ClusterLink(cluster, FAREWELL)) {
+    try (link; ClusterLink last = new ClusterLink(cluster, Following.FAREWELL)) {
       if (notice.waitMillis() > 0) last.moveCheckpoint(name, notice.text(), "");
     } catch (IOException failure) {
       LOG.info("the end of a copy or a flush could not be recorded: {}", failure.getMessage());

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 final class Following {
   static final String LEASE = LeaseKeeper.FOLLOWING;
   private static final Logger LOG = LoggerFactory.getLogger(Following.class);
-  private static final Duration FAREWELL = Duration.ofSeconds(2);
+  /** The patience of a last write, after which following ends without it. */
+  static final Duration FAREWELL = Duration.ofSeconds(2);
   /** An unchanged ancestry is announced again well before it expires. */
   private static final long ANNOUNCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 

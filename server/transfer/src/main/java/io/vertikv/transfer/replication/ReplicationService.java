@@ -101,6 +101,7 @@ public final class ReplicationService implements RedisReplication {
   private static final Duration FAREWELL = Duration.ofSeconds(4);
   private static final CommandError TOO_MANY_REPLICAS = new CommandError(
       "ERR this node feeds " + REPLICAS_MAX + " replicas, which is the limit");
+  private static final CommandError STOPPING = new CommandError("ERR this node is stopping");
   private static final RespReply ALREADY = RespReply.simple("OK Already connected to specified master");
   private static final Duration GLANCE = Duration.ofSeconds(2);
 
@@ -114,6 +115,7 @@ public final class ReplicationService implements RedisReplication {
   private final List<ReplicaFeed> feeds = new CopyOnWriteArrayList<>();
   private final OrderQueue orders = new OrderQueue();
   private final ReplicationOffsets offsets = new ReplicationOffsets(System.currentTimeMillis());
+  private boolean feedsNoMore;
   private volatile RdbDialect dialect;
   private volatile MasterLogin login;
   /** Null: this node follows no master. Written by the thread of {@link #orders}. */
@@ -161,7 +163,7 @@ public final class ReplicationService implements RedisReplication {
     orders.stop();
     standbyWatch.stop();
     standbyRoster.stop();
-    feeds.forEach(ReplicaFeed::stop);
+    stopFeeds();
     return vertx.executeBlocking(() -> {
       saver.stop(FAREWELL);
       if (orders.awaitEnd(FAREWELL) && following != null) following.stopWithNode();
@@ -335,6 +337,8 @@ public final class ReplicationService implements RedisReplication {
 
   @Override
   public synchronized void serve(ReplicaConnection connection, String replicationId, long offset) {
+    // A replica whose feed has been stopped connects again at once.
+    if (feedsNoMore) throw STOPPING;
     RdbDialect reads = connection.dialect(dialect);
     if (replicationId != null
         && feeds.stream().anyMatch(feed -> feed.takesBack(connection, reads, replicationId, offset)))
@@ -348,6 +352,11 @@ public final class ReplicationService implements RedisReplication {
     ReplicaFeed feed = new ReplicaFeed(node, offsets, connection, reads, replicationId, feeds::remove);
     feeds.add(feed);
     feed.start();
+  }
+
+  private synchronized void stopFeeds() {
+    feedsNoMore = true;
+    feeds.forEach(ReplicaFeed::stop);
   }
 
   @Override

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.transfer.copy.CannedServer;
-import io.vertikv.transfer.copy.ExtraData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,11 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How an order to follow reaches its master, which refuses it before anything is changed. */
 class FollowOrderTest {
-  private record TestSettings(String masteruser, String masterauth, boolean tls, String tlsCa, String tlsCert,
-      String tlsKey, String rdbFile, RdbDialect rdbDialect, Set<ExtraData> leaveOut)
-      implements
-        ReplicationService.Settings {}
-
   @AutoClose
   private final CannedServer master = new CannedServer().on("", "-WRONGPASS no");
   @TempDir
