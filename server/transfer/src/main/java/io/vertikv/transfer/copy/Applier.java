@@ -15,6 +15,7 @@ import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.eval.Scripts;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +41,8 @@ public final class Applier implements Closeable {
   private static final long REQUEST_BYTES_MAX = 16 << 20;
   /** REPLAY puts two more words before each command. */
   private static final long WRAPPING_BYTES = 24;
+  /** The checkpoint after {@link #abandon}. */
+  private static final String ABANDONED = "abandoned";
   /** Only describes commands: no handler of it runs. */
   private static final CommandTable COMMANDS = new CommandTable(
       Stream
@@ -125,6 +128,8 @@ public final class Applier implements Closeable {
   private boolean partial;
   /** A try that begins at the empty checkpoint may still arrive. */
   private boolean mayRepeatStart;
+  /** The checkpoint at which the last try of unknown outcome begins; null: there was none. */
+  private String unansweredFrom;
 
   public Applier(RespLink.Opener cluster, String name, Policy policy) throws IOException {
     this(new ClusterLink(LoadLimits.lifted(cluster)), name, policy, WindowSize.ofTool());
@@ -310,6 +315,7 @@ public final class Applier implements Closeable {
       } catch (IOException failure) {
         boolean hasLeftNothing = failure instanceof Refusal refusal && !refusal.is(ErrorKind.UNKNOWN);
         mayRepeatStart |= committed.isEmpty() && !hasLeftNothing;
+        if (!hasLeftNothing) unansweredFrom = committed;
         throw failure;
       }
     });
@@ -420,6 +426,22 @@ public final class Applier implements Closeable {
     if (mayRepeatStart) return;
     added = new Place("", 0);
     flush();
+  }
+
+  /**
+   * After a failure or an interrupt, if nobody will go on from the checkpoint. Moves it, so that a try of unknown outcome has run already or never will.
+   *
+   * @param patience for a cluster that refuses
+   */
+  public void abandon(RespLink.Opener cluster, Duration patience) throws IOException {
+    if (!committed.equals(unansweredFrom)) return;
+    boolean interrupted = Thread.interrupted();
+    try (ClusterLink last = new ClusterLink(cluster, patience)) {
+      // If it fails, the try itself has moved the checkpoint.
+      last.moveCheckpoint(name, committed, ABANDONED);
+    } finally {
+      if (interrupted) Thread.currentThread().interrupt();
+    }
   }
 
   @Override

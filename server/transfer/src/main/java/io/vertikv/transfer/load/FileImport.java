@@ -20,6 +20,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -40,6 +41,8 @@ public final class FileImport implements IndexListener, Closeable {
   /** A look at the clock for each short string would slow the import down. */
   private static final int KEYS_PER_PROGRESS = 64;
   private static final Set<String> ON_ALL_KEYS = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
+  private static final Duration FAREWELL = Duration.ofSeconds(2);
+  private static final String MAY_RUN_LATE = "The last commands that were sent may still run";
 
   private final RespLink.Opener cluster;
   private final KeySelection selection;
@@ -212,21 +215,40 @@ public final class FileImport implements IndexListener, Closeable {
 
   private void replay(boolean alone) throws IOException {
     try (Applier applier = new Applier(cluster, LeaseKeeper.newName("import"), report::lost)) {
-      for (List<WriteCommand> transaction = next(); transaction != null; transaction = next()) {
-        List<WriteCommand> wanted = transaction.stream().flatMap(command -> commandSelection.of(command).stream())
-            .toList();
-        for (WriteCommand command : wanted)
-          if (!alone && ON_ALL_KEYS.contains(command.name()))
-            throw new IOException(
-                "its " + command.name()
-                    + " would meet keys or indexes that are not of this file; rewrite it with BGREWRITEAOF");
-        applier.add(wanted, Long.toString(source.position()));
-        commands += wanted.size();
-        hasKeyCommands |= wanted.stream().anyMatch(command -> !ON_ALL_KEYS.contains(command.name()));
-        report.progress(this::progress);
+      report.ifStoppedAlso(MAY_RUN_LATE + ".");
+      try {
+        replayTo(applier, alone);
+      } finally {
+        shutOutLastTry(applier);
+        report.ifStoppedAlso("");
       }
-      applier.finish();
     }
+  }
+
+  /** The operator may empty the cluster next, and a stalled node must not add to it afterwards. */
+  private void shutOutLastTry(Applier applier) {
+    try {
+      applier.abandon(cluster, FAREWELL);
+    } catch (IOException failure) {
+      report.warn(MAY_RUN_LATE + ", because the cluster could not be told to refuse them: " + failure.getMessage());
+    }
+  }
+
+  private void replayTo(Applier applier, boolean alone) throws IOException {
+    for (List<WriteCommand> transaction = next(); transaction != null; transaction = next()) {
+      List<WriteCommand> wanted = transaction.stream().flatMap(command -> commandSelection.of(command).stream())
+          .toList();
+      for (WriteCommand command : wanted)
+        if (!alone && ON_ALL_KEYS.contains(command.name()))
+          throw new IOException(
+              "its " + command.name()
+                  + " would meet keys or indexes that are not of this file; rewrite it with BGREWRITEAOF");
+      applier.add(wanted, Long.toString(source.position()));
+      commands += wanted.size();
+      hasKeyCommands |= wanted.stream().anyMatch(command -> !ON_ALL_KEYS.contains(command.name()));
+      report.progress(this::progress);
+    }
+    applier.finish();
   }
 
   /** Redis may have ended while it wrote the last file; it too loads what is whole. */

@@ -47,6 +47,7 @@ public final class Report {
   private final AtomicLong losses = new AtomicLong();
   private final StoppableWrites writes;
   private volatile String leftBehind = "Nothing was changed.";
+  private volatile String caveat = "";
 
   public Report(PrintWriter out, PrintWriter err) { this(new Printed(out, err), System::nanoTime, 0); }
 
@@ -91,7 +92,12 @@ public final class Report {
   }
 
   /** See {@link #ifStopped}. */
-  public String leftBehind() { return leftBehind; }
+  public String leftBehind() { return (leftBehind + " " + caveat).strip(); }
+
+  /** Adds to {@link #leftBehind} what holds only until the command has cleaned up; empty: nothing. */
+  void ifStoppedAlso(String sentences) {
+    caveat = sentences;
+  }
 
   /** The permit for the command's loads beside clients. */
   public StoppableWrites writes() { return writes; }

@@ -15,7 +15,9 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -65,6 +67,31 @@ class FileImportTest {
     assertEquals("", said.toString());
     imported("REDIS0009" + string("a") + END);
     assertTrue(said.toString().contains("may still overwrite later writes"), said::toString);
+  }
+
+  /** The first window has an unknown outcome, and its second try ends the import. */
+  private void failAfterUnknownOutcome(Object replyToAbandon) {
+    Deque<String> failures = new ArrayDeque<>(List.of("-UNKNOWN perhaps", "-NOPERM no more"));
+    cluster.answering("REPLAY", line -> {
+      if (line.matches("REPLAY \\S+")) return "";
+      assertTrue(report.leftBehind().endsWith("may still run."), report::leftBehind);
+      return line.endsWith("abandoned") ? replyToAbandon : failures.remove();
+    });
+    CannedServer.assertFails("no more", () -> imported(SET));
+    assertEquals("Nothing was changed.", report.leftBehind());
+  }
+
+  @Test
+  void aFailedReplayShutsOutItsUnansweredCommands() {
+    failAfterUnknownOutcome(List.of());
+    assertTrue(cluster.heard("REPLAY").getLast().matches("REPLAY \\S+  abandoned"));
+    assertEquals("", said.toString());
+  }
+
+  @Test
+  void commandsThatCannotBeShutOutAreWarnedOf() {
+    failAfterUnknownOutcome("-TRYAGAIN no leader");
+    assertTrue(said.toString().matches("(?s).*may still run, because .*no leader.*"), said::toString);
   }
 
   @Test

@@ -37,6 +37,8 @@ final class LateRequest {
     this.overtaking = Pattern.compile(overtaking);
   }
 
+  boolean isHeld() { return held != null; }
+
   boolean isDelivered() { return delivered; }
 
   void deliver() throws IOException {

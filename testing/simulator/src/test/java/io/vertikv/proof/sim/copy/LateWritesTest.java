@@ -14,6 +14,7 @@ import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.BulkLoader;
+import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.partial.KeyMerge;
@@ -354,5 +355,29 @@ class LateWritesTest extends SitesFixture {
     }
     late.deliver();
     assertEquals("1", text(target, "GET n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"INCR n, false", "INCR n, true", "'EVAL redis.call(\"INCR\",\"n\") 0', false"})
+  void anAbandonedReplayAddsNothingToAnEmptiedCluster(String command, boolean isFirst) throws IOException {
+    Site target = site("target");
+    List<WriteCommand> transaction = List.of(WriteCommand.of(0, List.of(command.split(" ", -1))));
+    LateRequest late = new LateRequest(isFirst ? "REPLAY import  " : "REPLAY import 1 ", "never");
+    RespLink.Opener failing = () -> {
+      if (late.isHeld()) throw new Refusal("ERR no further connection");
+      return late.around(tool.to(target)).open();
+    };
+    try (Applier applier = new Applier(failing.in(tool), "import", report::lost)) {
+      assertRefused("no further connection", () -> {
+        for (String checkpoint : List.of("1", "2")) {
+          applier.add(transaction, checkpoint);
+          applier.flush();
+        }
+      });
+      applier.abandon(tool.to(target), Duration.ofSeconds(2));
+    }
+    call(target, "DEL n");
+    late.deliver();
+    assertEquals(RespReply.integer(0), call(target, "EXISTS n"));
   }
 }
