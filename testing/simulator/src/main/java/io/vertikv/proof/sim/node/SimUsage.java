@@ -1,5 +1,6 @@
 package io.vertikv.proof.sim.node;
 
+import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.report.StoreUsage;
 import io.vertikv.placement.report.Traffic;
 import java.util.OptionalInt;
@@ -23,16 +24,20 @@ public final class SimUsage {
         measured.misses());
   }
 
-  /**
-   * How many regions the store leads once the leaders have gathered on it. Only {@code evict-leaders} moves the leaders of a drained store,
-   * so they stay while an operator has paused that scheduler.
-   */
+  /** How many regions the store leads once the leaders have gathered on it. */
   public long gatherable(SimStore store) {
-    long all = cluster.ledger().all().size();
-    if (cluster.profile().placement().evictsLeaders()) return all;
-    return all - store.replicas().oracle().oracle().cluster().stores().values().stream()
-        .filter(other -> other.draining() && other.id() != store.id()).map(other -> cluster.node(other.id()))
-        .filter(SimNode::up).mapToLong(node -> led(node.store())).sum();
+    return cluster.ledger().all().size() - heldByPause(store.replicas().oracle().oracle().cluster(), store.id());
+  }
+
+  /**
+   * Only {@code evict-leaders} moves the leaders of a drained store, so they stay while an operator has paused that scheduler.
+   *
+   * @param except a store whose leaders are not counted; 0: none
+   */
+  public long heldByPause(ClusterState record, long except) {
+    if (cluster.profile().placement().evictsLeaders()) return 0;
+    return record.stores().values().stream().filter(store -> store.draining() && store.id() != except)
+        .map(store -> cluster.node(store.id())).filter(SimNode::up).mapToLong(node -> led(node.store())).sum();
   }
 
   public static long led(SimStore store) {

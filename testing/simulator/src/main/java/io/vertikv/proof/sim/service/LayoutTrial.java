@@ -75,6 +75,7 @@ public final class LayoutTrial {
     if (cluster.ledger().all().size() < 2 || areAllHeldByPause()) return;
     cluster.usage().fix(StoreUsage.FULL);
     await("the leaders do not spread under overload", () -> isSpread() || areAllHeldByPause());
+    if (!isSpread()) return;
     cluster.trace().note(0, "has spread the leaders of an overloaded store", 0, 0);
     expectRest();
     cluster.usage().fix(0);
@@ -90,7 +91,9 @@ public final class LayoutTrial {
 
   /** Drained stores lead all regions and keep them, so no load can reach the store on which leaders gather. */
   private boolean areAllHeldByPause() {
-    return cluster.living().stream().anyMatch(node -> cluster.usage().gatherable(node.store()) == 0);
+    return placement()
+        .filter(overview -> cluster.usage().heldByPause(overview.record(), 0) == cluster.ledger().all().size())
+        .isPresent();
   }
 
   /**
@@ -113,7 +116,8 @@ public final class LayoutTrial {
       Map<Long, Long> next = leaders();
       Optional<Boolean> gatheredNext = isGathered();
       // A merge into a drained store's region takes its load away from the other stores.
-      check(gathered.isEmpty() || gatheredNext.isEmpty() || gathered.equals(gatheredNext) || areAllHeldByPause(),
+      check(gathered.isEmpty() || gatheredNext.isEmpty() || gathered.equals(gatheredNext)
+          || gatheredNext.get() && areAllHeldByPause(),
           "the layout changes under a steady load");
       still = next.equals(last) ? still + 1 : 0;
       last = next;
