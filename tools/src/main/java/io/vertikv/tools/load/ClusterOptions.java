@@ -53,7 +53,7 @@ public final class ClusterOptions {
       description = "Private key of the client certificate, in PKCS #8.")
   private String key;
 
-  /** Makes connections with one node, and with the next when that is down. Any thread. @throws IOException none of them answers now, or two are of different clusters */
+  /** Makes connections with one node, and with the next when that is down or stalled. Any thread. @throws IOException none of them answers now, or two are of different clusters */
   public RespLink.Opener connect() throws IOException {
     RedisServer named = new RedisServer(host, port, user,
         password(),

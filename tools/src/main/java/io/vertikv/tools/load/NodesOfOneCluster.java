@@ -9,18 +9,19 @@ import io.vertikv.transfer.copy.TimelinePosition;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Connects to one node, and to the next when that is down, but never to a node of another cluster. A node belongs to the cluster if it
+ * Connects to one node, and to the next when that is down or stalled, but never to a node of another cluster. A node belongs to the cluster if it
  * knows a position of the timeline that the first node has just handed out. Unlike a cluster's id, that also tells a copy of the data
  * folders from its original. Any thread; blocks.
  */
 final class NodesOfOneCluster implements RespLink.Opener {
   /** Longer than an election. */
   private static final Duration PATIENCE = Duration.ofSeconds(15);
-  /** A node that is slower than this is compared when it is needed, so that a stalled node does not delay the start. */
-  private static final int EARLY_CHECK_MILLIS = 2_000;
+  /** A node that is slower than this is passed over, and compared when it is needed, so that a stalled node does not delay the work. */
+  private static final int SILENCE_MILLIS = 2_000;
 
   /** @param source the node that has handed out the position */
   private record Reference(RedisServer source, TimelinePosition position) {}
@@ -62,7 +63,7 @@ final class NodesOfOneCluster implements RespLink.Opener {
   }
 
   private boolean isKnownToDiffer(RedisServer server) {
-    try (RespLink link = server.open(EARLY_CHECK_MILLIS, EARLY_CHECK_MILLIS)) {
+    try (RespLink link = server.open(SILENCE_MILLIS, SILENCE_MILLIS)) {
       return !isOfCluster(link);
     } catch (IOException unanswered) {
       // The nodes of one cluster have the same users.
@@ -88,10 +89,11 @@ final class NodesOfOneCluster implements RespLink.Opener {
   @Override
   public RespLink open() throws IOException {
     IOException first = null;
-    for (int tried = 0, at = current; tried < servers.size(); tried++, at = (at + 1) % servers.size()) {
+    int last = current;
+    for (int tried = 0, at = firstThatAnswers(last); tried < servers.size(); tried++, at = (at + 1) % servers.size()) {
       try {
         RespLink link = servers.get(at).open();
-        if (tried > 0 && reference != null) requireOfCluster(servers.get(at), link);
+        if (at != last && reference != null) requireOfCluster(servers.get(at), link);
         current = at;
         return link;
       } catch (IOException failure) {
@@ -99,6 +101,22 @@ final class NodesOfOneCluster implements RespLink.Opener {
       }
     }
     throw first;
+  }
+
+  /** The kernel accepts the connections of a frozen process, so only a reply shows that a node runs. Returns {@code from} if none answers in time. */
+  private int firstThatAnswers(int from) {
+    if (servers.size() == 1) return from;
+    return IntStream.range(from, from + servers.size()).map(at -> at % servers.size())
+        .filter(at -> answers(servers.get(at))).findFirst().orElse(from);
+  }
+
+  private static boolean answers(RedisServer server) {
+    try (RespLink link = server.open(SILENCE_MILLIS, SILENCE_MILLIS)) {
+      link.call("PING");
+      return true;
+    } catch (IOException failure) {
+      return failure instanceof Refusal;
+    }
   }
 
   private void requireOfCluster(RedisServer server, RespLink link) throws IOException {

@@ -1,0 +1,50 @@
+package io.vertikv.tools.load;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.RespLink;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.NetServer;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class NodesOfOneClusterTest {
+  private static final String HOST = "127.0.0.1";
+
+  private final Vertx vertx = Vertx.vertx();
+
+  @AfterEach
+  void close() { vertx.close().await(); }
+
+  /** Answers each request with this text; an empty one stands for a frozen process. */
+  private RedisServer node(String reply) {
+    NetServer server = vertx.createNetServer()
+        .connectHandler(socket -> socket.handler(_ -> socket.write(Buffer.buffer(reply.getBytes(US_ASCII)))))
+        .listen(0, HOST).await();
+    return new RedisServer(HOST, server.actualPort(), "", "", null);
+  }
+
+  private static String replyOf(RedisServer... nodes) throws IOException {
+    try (RespLink link = new NodesOfOneCluster(List.of(nodes)).open()) {
+      link.tell("GET", "k");
+      return link.in().reply().toString();
+    }
+  }
+
+  @Test
+  void aNodeThatAcceptsConnectionsButDoesNotAnswerIsPassedOver() throws IOException {
+    RedisServer running = node("+second\r\n");
+    assertEquals(replyOf(running), replyOf(node(""), running));
+  }
+
+  @Test
+  void aRefusalIsAnAnswer() throws IOException {
+    RedisServer refusing = node("-NOPERM first\r\n");
+    assertEquals(replyOf(refusing), replyOf(refusing, node("+second\r\n")));
+  }
+}
