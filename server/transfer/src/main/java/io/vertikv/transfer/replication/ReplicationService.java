@@ -101,7 +101,8 @@ public final class ReplicationService implements RedisReplication {
   private static final Duration FAREWELL = Duration.ofSeconds(4);
   private static final CommandError TOO_MANY_REPLICAS = new CommandError(
       "ERR this node feeds " + REPLICAS_MAX + " replicas, which is the limit");
-  private static final CommandError STOPPING = new CommandError("ERR this node is stopping");
+  /** A Redis that gets this code keeps its replication id, and tries again. */
+  private static final CommandError STOPPING = new CommandError("NOMASTERLINK this node is stopping");
   private static final RespReply ALREADY = RespReply.simple("OK Already connected to specified master");
   private static final Duration GLANCE = Duration.ofSeconds(2);
 

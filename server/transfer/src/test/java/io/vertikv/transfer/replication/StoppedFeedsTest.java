@@ -47,7 +47,7 @@ class StoppedFeedsTest {
         Optional::empty, Optional::empty, () -> 1);
     service.stop().await();
 
-    assertEquals("ERR this node is stopping",
+    assertEquals("NOMASTERLINK this node is stopping",
         assertThrows(CommandError.class, () -> service.serve(replica, "?", -1)).getMessage());
     assertFalse(service.feedsReplicas());
   }
