@@ -9,6 +9,7 @@ import io.vertikv.redis.type.ValueType;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.Applier;
 import io.vertikv.transfer.copy.BulkLoader;
+import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CommandStream;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.RespLink;
@@ -42,7 +43,7 @@ public final class FileImport implements IndexListener, Closeable {
   private static final int KEYS_PER_PROGRESS = 64;
   private static final Set<String> ON_ALL_KEYS = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
   private static final Duration FAREWELL = Duration.ofSeconds(2);
-  private static final String MAY_RUN_LATE = "The last commands that were sent may still run";
+  private static final String MAY_RUN_LATE = "If a node has stalled, restart it before you empty the cluster, or it may still run the last commands.";
 
   private final RespLink.Opener cluster;
   private final KeySelection selection;
@@ -215,9 +216,9 @@ public final class FileImport implements IndexListener, Closeable {
 
   private void replay(boolean alone) throws IOException {
     try (Applier applier = new Applier(cluster, LeaseKeeper.newName("import"), report::lost)) {
-      report.ifStoppedAlso(MAY_RUN_LATE + ".");
+      report.ifStoppedAlso(MAY_RUN_LATE);
       try {
-        replayTo(applier, alone);
+        InterruptibleReads.run("replay", () -> replayTo(applier, alone));
       } finally {
         shutOutLastTry(applier);
         report.ifStoppedAlso("");
@@ -230,12 +231,14 @@ public final class FileImport implements IndexListener, Closeable {
     try {
       applier.abandon(cluster, FAREWELL);
     } catch (IOException failure) {
-      report.warn(MAY_RUN_LATE + ", because the cluster could not be told to refuse them: " + failure.getMessage());
+      report.warn("the cluster could not be told to refuse unanswered commands (" + failure.getMessage() + "). "
+          + MAY_RUN_LATE);
     }
   }
 
   private void replayTo(Applier applier, boolean alone) throws IOException {
     for (List<WriteCommand> transaction = next(); transaction != null; transaction = next()) {
+      if (Thread.currentThread().isInterrupted()) throw ClusterLink.interrupted();
       List<WriteCommand> wanted = transaction.stream().flatMap(command -> commandSelection.of(command).stream())
           .toList();
       for (WriteCommand command : wanted)

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.transfer.copy.CannedServer;
+import io.vertikv.transfer.copy.RedisServer;
+import io.vertikv.transfer.copy.RespLink;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;
@@ -19,6 +21,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,8 +45,12 @@ class FileImportTest {
   }
 
   private FileImport imported(Path path, Path sortFolder) throws IOException {
+    return imported(path, sortFolder, cluster);
+  }
+
+  private FileImport imported(Path path, Path sortFolder, RespLink.Opener target) throws IOException {
     KeySelection all = new KeySelection(List.of(), List.of(), List.of());
-    try (FileImport work = new FileImport(path, cluster, all, new FileImport.Loading(1, sortFolder), report)) {
+    try (FileImport work = new FileImport(path, target, all, new FileImport.Loading(1, sortFolder), report)) {
       work.open();
       work.run(true);
       return work;
@@ -74,7 +82,7 @@ class FileImportTest {
     Deque<String> failures = new ArrayDeque<>(List.of("-UNKNOWN perhaps", "-NOPERM no more"));
     cluster.answering("REPLAY", line -> {
       if (line.matches("REPLAY \\S+")) return "";
-      assertTrue(report.leftBehind().endsWith("may still run."), report::leftBehind);
+      assertTrue(report.leftBehind().endsWith("may still run the last commands."), report::leftBehind);
       return line.endsWith("abandoned") ? replyToAbandon : failures.remove();
     });
     CannedServer.assertFails("no more", () -> imported(SET));
@@ -91,7 +99,36 @@ class FileImportTest {
   @Test
   void commandsThatCannotBeShutOutAreWarnedOf() {
     failAfterUnknownOutcome("-TRYAGAIN no leader");
-    assertTrue(said.toString().matches("(?s).*may still run, because .*no leader.*"), said::toString);
+    assertTrue(said.toString().matches("(?s).*no leader.*restart it before you empty the cluster.*"), said::toString);
+  }
+
+  @Test
+  void anInterruptEndsTheWaitForAStalledNodeAndShutsOutItsCommands() throws IOException {
+    Thread importing = Thread.currentThread();
+    AtomicBoolean isStalled = new AtomicBoolean();
+    CompletableFuture<Object> afterStall = new CompletableFuture<>();
+    try (CannedServer stalled = new CannedServer().answering("REPLAY", _ -> {
+      isStalled.set(true);
+      importing.interrupt();
+      return afterStall.join();
+    }).on("ALLOW-", "+OK")) {
+      RedisServer stalledNode = stalled.listen();
+      // The first window meets a broken connection, and its second try the stalled node.
+      cluster.answering("REPLAY",
+          line -> line.matches("REPLAY \\S+") ? "" : line.endsWith("abandoned") ? List.of() : CannedServer.HANG_UP);
+      RespLink.Opener nodes = () -> cluster.heard("REPLAY").size() == 2 && !isStalled.get()
+          ? stalledNode.open()
+          : cluster.open();
+      long beganNanos = System.nanoTime();
+
+      CannedServer.assertFails("stopped", () -> imported(file("input", SET), folder, nodes));
+
+      assertTrue(Thread.interrupted());
+      assertTrue(Duration.ofNanos(System.nanoTime() - beganNanos).toSeconds() < 60, "the read has timed out");
+      assertTrue(cluster.heard("REPLAY").getLast().matches("REPLAY \\S+  abandoned"));
+    } finally {
+      afterStall.complete(CannedServer.HANG_UP);
+    }
   }
 
   @Test
