@@ -41,7 +41,10 @@ public final class ReplicaLowering {
   /** Of placement's clock. */
   private final long delayMillis;
   private final long delayNanos;
-  /** The regions that had four voters, and no operator that could take one, when the number was lowered. */
+  /**
+   * The regions that had four voters, and no operator that could take one, when the number was lowered. Placement counts the replica of a
+   * founder as lost until that store has registered, and holds no copy in its place.
+   */
   private final Set<Long> guarded = new HashSet<>();
   private long newestVersion;
   /** When the lowering that is not undone was first proposed. */
@@ -109,7 +112,9 @@ public final class ReplicaLowering {
   private void lower(SimNode leader, PlacementQueries overview) {
     for (RegionLedger each : cluster.ledger().all()) {
       Membership members = cluster.ledger().reference().membership(each.region());
-      boolean whole = members.voters().size() == HIGH && !members.isJoint() && !isLosingAVoter(each.region());
+      boolean whole = members.voters().size() == HIGH && !members.isJoint() && !isLosingAVoter(each.region())
+          && overview.record().stores().keySet()
+              .containsAll(cluster.ledger().reference().addresses(each.region()).stores(members));
       if (whole && loweredNanos == NEVER && overview.operatorOf(each.region()).isEmpty()) guarded.add(each.region());
     }
     if (guarded.isEmpty() && !faultsEnded) return;
