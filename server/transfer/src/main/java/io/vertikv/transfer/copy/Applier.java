@@ -429,7 +429,7 @@ public final class Applier implements Closeable {
   }
 
   /**
-   * After a failure or an interrupt, if nobody will go on from the checkpoint. Moves it, so that a try of unknown outcome has run already or never will.
+   * Ends a replay that has failed or was interrupted, and is not resumed. Moves the checkpoint, so that a try of unknown outcome has run already or never will.
    *
    * @param patience for a cluster that refuses
    */
