@@ -7,6 +7,7 @@ import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
+import io.vertikv.store.version.NodeVersion;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -54,6 +55,11 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
   /** False: the cluster cannot have this feature yet, because the version rises only when all stores are ready. Any thread. */
   public boolean isReadyFor(Feature feature) {
     return ready >= feature.since();
+  }
+
+  /** Whether this store is ready for a version that the program does not understand. Any thread. */
+  public boolean isReadyAbove(NodeVersion program) {
+    return ready > program.newest();
   }
 
   /**

@@ -166,7 +166,8 @@ public final class NodeCore {
   }
 
   private void serveRelays(StoreLinks direct) {
-    store.handle(RequestKind.RELAY, new RelayServer(direct.home(), direct.transport(direct.home())));
+    store.handle(RequestKind.RELAY, new RelayServer(direct.home(), direct.transport(direct.home()),
+        new ProgramRelayRule(direct::versionOf, program -> placement == null || placement.admits(program))));
     LongConsumer gone = origin -> loops.onEach(loop -> loop.dispatcher().relayLost(origin));
     for (StoreLoop each : loops.all()) each.handle(RequestKind.RELAYED, new RelayTarget(each.dispatcher(), gone));
   }

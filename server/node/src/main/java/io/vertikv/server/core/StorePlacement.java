@@ -31,6 +31,7 @@ import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestKind;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.Feature;
+import io.vertikv.store.version.NodeVersion;
 import io.vertikv.txn.coordinate.ReadTimestamps;
 import io.vertikv.txn.mvcc.HistoryHold;
 import io.vertikv.txn.region.replica.RegionHost;
@@ -153,6 +154,11 @@ public final class StorePlacement {
 
   /** Before the start. */
   void keepLeasesWith(PlacementHandler.LeaseCommands keeper) { handler.keepLeasesWith(keeper); }
+
+  /** False also if this store cannot tell: the version rises only after each member is ready for it, and a store that waits may be no member. */
+  boolean admits(NodeVersion program) {
+    return standing() instanceof StoreStanding.Ready && !version.isReadyAbove(program);
+  }
 
   /** See {@link StoreVersion#isReadyFor}. Any thread. */
   boolean isReadyFor(Feature feature) {

@@ -20,6 +20,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class RelayServer implements RequestDispatcher.RequestHandler {
 
+  /** Keeps a relay from joining two stores of which one would refuse the other. */
+  @FunctionalInterface
+  public interface Rule {
+    boolean allows(long origin, long target);
+  }
+
   private static final Logger LOG = LoggerFactory.getLogger(RelayServer.class);
   /** Half of what a link may have unanswered; the rest is for this store's own requests. */
   static final int REQUESTS_MAX = RpcConfig.defaults().limits().requestsMax() / 2;
@@ -28,13 +34,15 @@ public final class RelayServer implements RequestDispatcher.RequestHandler {
 
   private final Loop loop;
   private final Transport transport;
+  private final Rule rule;
   /** By origin: the targets that have got requests without a deadline, which may wait there for the origin's clients. */
   private final Map<Long, Set<Long>> waitedAt = new HashMap<>();
   private int unanswered;
 
-  public RelayServer(Loop loop, Transport transport) {
+  public RelayServer(Loop loop, Transport transport, Rule rule) {
     this.loop = loop;
     this.transport = transport;
+    this.rule = rule;
   }
 
   @Override
@@ -50,7 +58,7 @@ public final class RelayServer implements RequestDispatcher.RequestHandler {
 
   private void forward(long origin, RelayWire.Forward forward, Consumer<byte[]> answer) {
     byte[] request = forward.request().rest();
-    if (unanswered >= REQUESTS_MAX || !RelayWire.isRelayable(request)) {
+    if (unanswered >= REQUESTS_MAX || !RelayWire.isRelayable(request) || !rule.allows(origin, forward.target())) {
       answer.accept(RelayWire.failed(RequestFailure.NOT_SENT));
       return;
     }

@@ -53,6 +53,15 @@ class RelayTest {
   }
 
   @Test
+  void aRelayForwardsNothingThatItsRuleForbids() {
+    relay.forwards = false;
+    spare.forwards = false;
+    ask(7);
+    assertEquals(List.of("NOT_SENT"), outcomes);
+    assertEquals(List.of(), target.heard);
+  }
+
+  @Test
   void theGroupOfARelayedRequestIsThatOfItsContent() {
     assertEquals(7, target.dispatcher.groupOf(RelayWire.delivery(1, request(7))));
     assertEquals(0, target.dispatcher.groupOf(new byte[]{(byte) RequestKind.RELAYED.code(), 1}));
@@ -215,6 +224,7 @@ class RelayTest {
     final List<Long> found = new ArrayList<>();
     ProbedStatus.Pace pace = ProbedStatus.Pace.HEALTHY;
     int relayRequests;
+    boolean forwards = true;
 
     Store(long id) {
       this.id = id;
@@ -226,7 +236,7 @@ class RelayTest {
       transport = new RelayedTransport(loop, this, this::linked, routes);
       dispatcher.place(RequestKind.PROBE, probes);
       dispatcher.place(RequestKind.OPERATIONS, this);
-      dispatcher.place(RequestKind.RELAY, new RelayServer(loop, this));
+      dispatcher.place(RequestKind.RELAY, new RelayServer(loop, this, (_, _) -> forwards));
       dispatcher.place(RequestKind.RELAYED, new RelayTarget(dispatcher, dispatcher::relayLost));
     }
 

@@ -186,7 +186,7 @@ public final class SimPrograms {
   }
 
   private NodeVersion apparent(long store) {
-    return cluster.mutation() == Mutation.EARLIER_PROGRAMS_OVERLOOKED ? NEWER : stores.get(store).program;
+    return !present || cluster.mutation() == Mutation.EARLIER_PROGRAMS_OVERLOOKED ? NEWER : stores.get(store).program;
   }
 
   /** As the running program knows it; the same one until the store starts again. */
