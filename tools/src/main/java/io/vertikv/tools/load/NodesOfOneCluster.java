@@ -24,7 +24,7 @@ final class NodesOfOneCluster implements RespLink.Opener {
   private static final int SILENCE_MILLIS = 2_000;
 
   /** @param source the node that has handed out the position */
-  private record Reference(RedisServer source, TimelinePosition position) {}
+  record Reference(RedisServer source, TimelinePosition position) {}
 
   private final List<RedisServer> servers;
   /** Null: the nodes are not compared. */
@@ -34,7 +34,7 @@ final class NodesOfOneCluster implements RespLink.Opener {
 
   NodesOfOneCluster(List<RedisServer> servers) { this(servers, null); }
 
-  private NodesOfOneCluster(List<RedisServer> servers, Reference reference) {
+  NodesOfOneCluster(List<RedisServer> servers, Reference reference) {
     this.servers = servers.stream().distinct().toList();
     this.reference = reference;
   }
@@ -105,7 +105,8 @@ final class NodesOfOneCluster implements RespLink.Opener {
 
   /** The kernel accepts the connections of a frozen process, so only a reply shows that a node runs. Returns {@code from} if none answers in time. */
   private int firstThatAnswers(int from) {
-    if (servers.size() == 1) return from;
+    // A mere pause must not lead to a node that cannot be compared.
+    if (reference == null) return from;
     return IntStream.range(from, from + servers.size()).map(at -> at % servers.size())
         .filter(at -> answers(servers.get(at))).findFirst().orElse(from);
   }

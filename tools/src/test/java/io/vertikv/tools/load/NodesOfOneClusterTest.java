@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.copy.TimelinePosition;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +31,13 @@ class NodesOfOneClusterTest {
     return new RedisServer(HOST, server.actualPort(), "", "", null);
   }
 
-  private static String replyOf(RedisServer... nodes) throws IOException {
-    try (RespLink link = new NodesOfOneCluster(List.of(nodes)).open()) {
+  private static String replyOfCluster(RedisServer... nodes) throws IOException {
+    return replyOf(
+        new NodesOfOneCluster(List.of(nodes), new NodesOfOneCluster.Reference(nodes[0], new TimelinePosition(1, "a"))));
+  }
+
+  private static String replyOf(RespLink.Opener nodes) throws IOException {
+    try (RespLink link = nodes.open()) {
       link.tell("GET", "k");
       return link.in().reply().toString();
     }
@@ -39,12 +46,21 @@ class NodesOfOneClusterTest {
   @Test
   void aNodeThatAcceptsConnectionsButDoesNotAnswerIsPassedOver() throws IOException {
     RedisServer running = node("+second\r\n");
-    assertEquals(replyOf(running), replyOf(node(""), running));
+    assertEquals(replyOf(running), replyOfCluster(node(""), running));
+  }
+
+  @Test
+  void aSlowNodeIsKeptIfTheOthersCannotBeCompared() throws IOException {
+    AtomicInteger connections = new AtomicInteger();
+    NetServer other = vertx.createNetServer().connectHandler(_ -> connections.incrementAndGet()).listen(0, HOST)
+        .await();
+    new NodesOfOneCluster(List.of(node(""), new RedisServer(HOST, other.actualPort(), "", "", null))).open().close();
+    assertEquals(0, connections.get());
   }
 
   @Test
   void aRefusalIsAnAnswer() throws IOException {
     RedisServer refusing = node("-NOPERM first\r\n");
-    assertEquals(replyOf(refusing), replyOf(refusing, node("+second\r\n")));
+    assertEquals(replyOf(refusing), replyOfCluster(refusing, node("+second\r\n")));
   }
 }
