@@ -41,10 +41,7 @@ public final class ReplicaLowering {
   /** Of placement's clock. */
   private final long delayMillis;
   private final long delayNanos;
-  /**
-   * The regions that had four voters, and no operator that could take one, when the number was lowered. Placement counts the replica of a
-   * founder as lost until that store has registered, and holds no copy in its place.
-   */
+  /** The regions that had four voters, and no operator that could take one, when the number was lowered. */
   private final Set<Long> guarded = new HashSet<>();
   private long newestVersion;
   /** When the lowering that is not undone was first proposed. */
@@ -113,8 +110,7 @@ public final class ReplicaLowering {
     for (RegionLedger each : cluster.ledger().all()) {
       Membership members = cluster.ledger().reference().membership(each.region());
       boolean whole = members.voters().size() == HIGH && !members.isJoint() && !isLosingAVoter(each.region())
-          && overview.record().stores().keySet()
-              .containsAll(cluster.ledger().reference().addresses(each.region()).stores(members));
+          && hasRegisteredStores(overview.record(), each.region(), members);
       if (whole && loweredNanos == NEVER && overview.operatorOf(each.region()).isEmpty()) guarded.add(each.region());
     }
     if (guarded.isEmpty() && !faultsEnded) return;
@@ -126,6 +122,12 @@ public final class ReplicaLowering {
       loweredVersion = newestVersion;
     }
     set(leader, LOW);
+  }
+
+  /** Placement holds no more copies than there are registered stores, and a founder may have a voter before it registers. */
+  private boolean hasRegisteredStores(ClusterState record, long region, Membership members) {
+    return record.staying() >= HIGH
+        || record.stores().keySet().containsAll(cluster.ledger().reference().addresses(region).stores(members));
   }
 
   /** A removal that is in the leader's log, but not yet in the ledger, was ordered before the lowering. Its operator may have ended. */
