@@ -38,7 +38,7 @@ public final class StoreReporter {
   private long term;
   private boolean registered;
   private boolean registering;
-  private boolean welcomed;
+  private volatile boolean welcomed;
   private boolean stopping;
   private final long beganMillis;
   private volatile StoreStanding standing = new StoreStanding.Waiting("waiting for the placement leader");
@@ -65,6 +65,11 @@ public final class StoreReporter {
 
   /** Any thread. */
   public StoreStanding standing() { return standing; }
+
+  /** Placement has taken this process for a member, though it may not have caught up. Any thread. */
+  public boolean isMember() {
+    return welcomed && !(standing instanceof StoreStanding.Removed);
+  }
 
   /** Tells placement to move no leaders here, for as long as this process runs. */
   public void stopping() {

@@ -37,6 +37,8 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
   private final Transport transport;
   private final StoreRequests requests;
   private volatile int ready;
+  /** The highest cluster version that a peer has named. A new store is told the version only some time after it has registered. */
+  private volatile int heard;
   private boolean writing;
 
   /** @param ready what was told to {@link Disk#refuseOlder} last */
@@ -57,9 +59,9 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
     return ready >= feature.since();
   }
 
-  /** Whether this store is ready for a version that the program does not understand. Any thread. */
-  public boolean isReadyAbove(NodeVersion program) {
-    return ready > program.newest();
+  /** Whether this store is ready for a version that the program does not understand, or has heard of one from a peer. Any thread. */
+  public boolean mayBeAbove(NodeVersion program) {
+    return Math.max(ready, heard) > program.newest();
   }
 
   /**
@@ -71,6 +73,7 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
     if (cluster.known() < Feature.FLOOR) reach(new VersionPoint(ClusterVersion.ABOVE_FLOOR, Feature.OLDEST), _ -> {});
     if (cluster.known() != Feature.FLOOR) return;
     requests.ask(store, START.request(), VersionPoint::ofAnswer).start(point -> {
+      heard = Math.max(heard, point.cluster());
       if (point.ready() < Feature.FLOOR) cluster.notePeerBelowFloor();
     }, failure -> LOG.debug("store {}: {}", store, failure));
   }

@@ -155,9 +155,9 @@ public final class StorePlacement {
   /** Before the start. */
   void keepLeasesWith(PlacementHandler.LeaseCommands keeper) { handler.keepLeasesWith(keeper); }
 
-  /** False also if this store cannot tell: the version rises only after each member is ready for it, and a store that waits may be no member. */
+  /** False also if this store cannot tell: only members are made ready for a version before it rises. */
   boolean admits(NodeVersion program) {
-    return standing() instanceof StoreStanding.Ready && !version.isReadyAbove(program);
+    return reporter.isMember() && !version.mayBeAbove(program);
   }
 
   /** See {@link StoreVersion#isReadyFor}. Any thread. */
