@@ -280,8 +280,10 @@ final class BatchScheduler {
       if (!other.keepsOut(home, home.loop().nanoTime()) || own == null && !other.isRunning()) continue;
       // Behind a late unit the line may not move, and a follower has no deadline yet.
       boolean stillInLine = here && lineup.lateUnit == null && unit.equals(pipeline.awaited) && !other.hasTakenOver();
-      if (!stillInLine && ++pipeline.detours > DETOURS_MAX)
-        return own != null && lineup.lateUnit == null && overdue.add(pipeline);
+      boolean mayBeOverdue = own != null && lineup.lateUnit == null;
+      // The next overdue batch would pass a follower of this one, until the follower is overdue too. All those batches would stay small.
+      if (mayBeOverdue && here && other.hasTakenOver() && !overdue.isEmpty()) return overdue.add(pipeline);
+      if (!stillInLine && ++pipeline.detours > DETOURS_MAX) return mayBeOverdue && overdue.add(pipeline);
       pipeline.awaited = unit;
       if (here) other.followers.add(pipeline);
       else other.owner.loop().execute(() -> other.owner.scheduler().submit(pipeline));
