@@ -38,7 +38,8 @@ public final class StoreReporter {
   private long term;
   private boolean registered;
   private boolean registering;
-  private volatile boolean welcomed;
+  private boolean welcomed;
+  private boolean isMember;
   private boolean stopping;
   private final long beganMillis;
   private volatile StoreStanding standing = new StoreStanding.Waiting("waiting for the placement leader");
@@ -66,9 +67,9 @@ public final class StoreReporter {
   /** Any thread. */
   public StoreStanding standing() { return standing; }
 
-  /** Placement has taken this process for a member, though it may not have caught up. Any thread. */
+  /** Placement's last answer took this process for a member, though it may not have caught up. */
   public boolean isMember() {
-    return welcomed && !(standing instanceof StoreStanding.Removed);
+    return isMember;
   }
 
   /** Tells placement to move no leaders here, for as long as this process runs. */
@@ -126,6 +127,7 @@ public final class StoreReporter {
     lastStore = report;
     storeMillis = nowMillis();
     term = heardBy;
+    isMember = said == StoreAnswer.WELCOME;
     switch (said) {
       case WELCOME -> {
         welcomed = true;

@@ -7,7 +7,6 @@ import io.vertikv.store.rpc.StoreRequests;
 import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
-import io.vertikv.store.version.NodeVersion;
 import java.io.UncheckedIOException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -37,8 +36,6 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
   private final Transport transport;
   private final StoreRequests requests;
   private volatile int ready;
-  /** The highest cluster version that a peer has named. A new store is told the version only some time after it has registered. */
-  private volatile int heard;
   private boolean writing;
 
   /** @param ready what was told to {@link Disk#refuseOlder} last */
@@ -59,10 +56,8 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
     return ready >= feature.since();
   }
 
-  /** Whether this store is ready for a version that the program does not understand, or has heard of one from a peer. Any thread. */
-  public boolean mayBeAbove(NodeVersion program) {
-    return Math.max(ready, heard) > program.newest();
-  }
+  /** Any thread. */
+  int ready() { return ready; }
 
   /**
    * There is a new connection with the store. On data from below the floor, this store has waited for a peer to write anything with:
@@ -72,10 +67,13 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
   public void connected(long store) {
     if (cluster.known() < Feature.FLOOR) reach(new VersionPoint(ClusterVersion.ABOVE_FLOOR, Feature.OLDEST), _ -> {});
     if (cluster.known() != Feature.FLOOR) return;
-    requests.ask(store, START.request(), VersionPoint::ofAnswer).start(point -> {
-      heard = Math.max(heard, point.cluster());
-      if (point.ready() < Feature.FLOOR) cluster.notePeerBelowFloor();
-    }, failure -> LOG.debug("store {}: {}", store, failure));
+    askPeer(store, point -> { if (point.ready() < Feature.FLOOR) cluster.notePeerBelowFloor(); });
+  }
+
+  /** @param done hears how far that store is, if it answers */
+  void askPeer(long store, Consumer<VersionPoint> done) {
+    requests.ask(store, START.request(), VersionPoint::ofAnswer).start(done,
+        failure -> LOG.debug("store {}: {}", store, failure));
   }
 
   @Override

@@ -59,6 +59,24 @@ class PlacementHostTest {
   }
 
   @Test
+  void aStoreIsAMemberFromItsWelcomeUntilPlacementHasForgottenIt() {
+    HostedCluster cluster = new HostedCluster(4);
+    StoreReporter reporter = cluster.node(4).reporter;
+    assertFalse(reporter.isMember());
+    cluster.seconds(5);
+    assertTrue(reporter.isMember());
+    PlacementHost host = cluster.node(cluster.placementLeader()).host;
+    host.propose(new ClusterCommand.ChangeLife(4, StoreLife.REMOVING), _ -> {});
+    host.propose(new ClusterCommand.ChangeLife(4, StoreLife.REMOVED), _ -> {});
+    host.propose(new ClusterCommand.ForgetStore(4), _ -> {});
+    for (int second = 0; reporter.isMember(); second++) {
+      assertTrue(second * 1000L <= StoreReporter.STORE_MILLIS, "the store has not noticed");
+      cluster.seconds(1);
+    }
+    assertFalse(reporter.standing() instanceof StoreStanding.Removed);
+  }
+
+  @Test
   void aRuleIsReviewedWithARemovalThatIsInTheLogButNotApplied() {
     HostedCluster cluster = new HostedCluster(4);
     cluster.seconds(35);

@@ -68,7 +68,8 @@ final class UpgradingCluster {
     }
   }
 
-  private void deliver() {
+  /** Passes the requests and answers that are under way. */
+  void deliver() {
     for (Runnable next = wire.poll(); next != null; next = wire.poll()) {
       next.run();
       nodes.forEach(node -> node.replica.loop.turn());
@@ -86,6 +87,7 @@ final class UpgradingCluster {
     boolean up;
     NodeVersion program;
     ClusterVersion cluster;
+    VersionBound bound;
     private StoreVersion version;
     private ClusterUpgrade upgrade;
     private boolean leads;
@@ -103,6 +105,7 @@ final class UpgradingCluster {
       program = next;
       cluster = new ClusterVersion(next, remembered);
       version = new StoreVersion(cluster, format, this, Runnable::run, replica.loop, this);
+      bound = new VersionBound(store, version);
       upgrade = new ClusterUpgrade(replica.loop, this,
           (command, done) -> replica.oracle.commands().propose(command, done),
           version, new ClusterUpgrade.Members(store, this::told, List::of));

@@ -22,6 +22,7 @@ import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.tso.PlacementGroup;
 import io.vertikv.placement.version.ClusterUpgrade;
 import io.vertikv.placement.version.StoreVersion;
+import io.vertikv.placement.version.VersionBound;
 import io.vertikv.redis.type.SlotSpan;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.group.RaftGroup;
@@ -76,6 +77,7 @@ public final class StorePlacement {
   private final PlacementRepair repair;
   private final PlacementLeadership leadership;
   private final StoreVersion version;
+  private final VersionBound versionBound;
   private final ClusterUpgrade upgrade;
   private final RegionLoops loops;
   /** By loop. */
@@ -109,6 +111,7 @@ public final class StorePlacement {
     version = new StoreVersion(ports.version(), storage.folderFormat(), storage.versions(),
         storage.workers(), loop, transport);
     store.handle(RequestKind.CLUSTER_VERSION, version);
+    versionBound = new VersionBound(ports.store(), version);
     upgrade = new ClusterUpgrade(loop, transport, oracle.commands(), version,
         new ClusterUpgrade.Members(ports.store(), ports.links()::versionOf, this::placing));
     handler = new PlacementHandler(host, oracle::leaderStore, this::obey,
@@ -155,9 +158,9 @@ public final class StorePlacement {
   /** Before the start. */
   void keepLeasesWith(PlacementHandler.LeaseCommands keeper) { handler.keepLeasesWith(keeper); }
 
-  /** False also if this store cannot tell: only members are made ready for a version before it rises. */
+  /** See {@link VersionBound#admits}. Any thread. */
   boolean admits(NodeVersion program) {
-    return reporter.isMember() && !version.mayBeAbove(program);
+    return versionBound.admits(program);
   }
 
   /** See {@link StoreVersion#isReadyFor}. Any thread. */
@@ -249,6 +252,7 @@ public final class StorePlacement {
       leadership.choose(host.overview(), peer.firstRegionLeader());
     leadership.measureDistance(client.presumedLeader());
     upgrade();
+    versionBound.everySecond(reporter.isMember(), client.presumedLeader());
     reporter.everySecond();
     return reporter.heardByTerm();
   }
