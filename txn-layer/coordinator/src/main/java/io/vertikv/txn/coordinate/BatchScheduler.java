@@ -188,7 +188,7 @@ final class BatchScheduler {
   private void admit(MemberPipeline pipeline, Lineup lineup, Map<Bytes, Lineup> byLateUnit) {
     Member first = pipeline.first();
     if (home.handovers().takes(pipeline)) return;
-    if (first.mustBeHandedBack() || home.handovers().isRefused(pipeline)) {
+    if (mustBeHandedBack(pipeline)) {
       pipeline.failAll(home.loop(), ReceivedHandover.HANDED_BACK);
     } else if (shares(first)) {
       join(pipeline, lineup);
@@ -197,6 +197,10 @@ final class BatchScheduler {
       if (late == null) startAlone(pipeline);
       else join(pipeline, byLateUnit.compute(late, (_, others) -> lineupBehind(late, others, first)));
     }
+  }
+
+  private boolean mustBeHandedBack(MemberPipeline pipeline) {
+    return pipeline.first().mustBeHandedBack() || home.handovers().isRefused(pipeline);
   }
 
   /** Of a member that would keep a batch waiting; null: it is not known for which unit. */
@@ -249,6 +253,11 @@ final class BatchScheduler {
       Lineup lineup = new Lineup(new Claim(home), null);
       while (!overdue.isEmpty() && lineup.hasRoomFor(overdue.element().first())) {
         MemberPipeline pipeline = overdue.remove();
+        // One of its regions may have fallen silent meanwhile.
+        if (!shares(pipeline.first()) || mustBeHandedBack(pipeline)) {
+          resubmit(pipeline);
+          continue;
+        }
         pipeline.detours = 0;
         for (Member member : pipeline.members) {
           if (member != pipeline.first() && !(lineup.hasRoomFor(member) && shares(member))) break;
