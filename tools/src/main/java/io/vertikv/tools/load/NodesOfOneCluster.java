@@ -22,6 +22,8 @@ final class NodesOfOneCluster implements RespLink.Opener {
   private static final Duration PATIENCE = Duration.ofSeconds(15);
   /** A node that is slower than this is passed over, and compared when it is needed, so that a stalled node does not delay the work. */
   private static final int SILENCE_MILLIS = 2_000;
+  /** If the nodes cannot be compared, a mere pause must not lead to another one. A node that is silent for so long counts as down. */
+  private static final int FROZEN_MILLIS = 15_000;
 
   /** @param source the node that has handed out the position */
   record Reference(RedisServer source, TimelinePosition position) {}
@@ -29,12 +31,17 @@ final class NodesOfOneCluster implements RespLink.Opener {
   private final List<RedisServer> servers;
   /** Null: the nodes are not compared. */
   private final Reference reference;
+  /** A node that takes longer for a PING is passed over. */
+  private final int pingMillisMax;
   /** The index of the node that was used last. Every change of it is checked against the reference. */
   private volatile int current;
 
-  NodesOfOneCluster(List<RedisServer> servers) { this(servers, null); }
+  NodesOfOneCluster(List<RedisServer> servers) { this(servers, null, FROZEN_MILLIS); }
 
-  NodesOfOneCluster(List<RedisServer> servers, Reference reference) {
+  NodesOfOneCluster(List<RedisServer> servers, Reference reference) { this(servers, reference, SILENCE_MILLIS); }
+
+  NodesOfOneCluster(List<RedisServer> servers, Reference reference, int pingMillisMax) {
+    this.pingMillisMax = pingMillisMax;
     this.servers = servers.stream().distinct().toList();
     this.reference = reference;
   }
@@ -105,14 +112,13 @@ final class NodesOfOneCluster implements RespLink.Opener {
 
   /** The kernel accepts the connections of a frozen process, so only a reply shows that a node runs. Returns {@code from} if none answers in time. */
   private int firstThatAnswers(int from) {
-    // A mere pause must not lead to a node that cannot be compared.
-    if (reference == null) return from;
+    if (servers.size() == 1) return from;
     return IntStream.range(from, from + servers.size()).map(at -> at % servers.size())
         .filter(at -> answers(servers.get(at))).findFirst().orElse(from);
   }
 
-  private static boolean answers(RedisServer server) {
-    try (RespLink link = server.open(SILENCE_MILLIS, SILENCE_MILLIS)) {
+  private boolean answers(RedisServer server) {
+    try (RespLink link = server.open(pingMillisMax, pingMillisMax)) {
       link.call("PING");
       return true;
     } catch (IOException failure) {
