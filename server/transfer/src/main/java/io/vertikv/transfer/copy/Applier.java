@@ -15,7 +15,6 @@ import io.vertikv.resp.admin.ServerCommands;
 import io.vertikv.resp.eval.Scripts;
 import java.io.Closeable;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -314,8 +313,10 @@ public final class Applier implements Closeable {
         return attempt.run();
       } catch (IOException failure) {
         boolean hasLeftNothing = failure instanceof Refusal refusal && !refusal.is(ErrorKind.UNKNOWN);
-        mayRepeatStart |= committed.isEmpty() && !hasLeftNothing;
-        if (!hasLeftNothing) unansweredFrom = committed;
+        if (!hasLeftNothing) {
+          unansweredFrom = committed;
+          mayRepeatStart |= committed.isEmpty();
+        }
         throw failure;
       }
     });
@@ -428,20 +429,11 @@ public final class Applier implements Closeable {
     flush();
   }
 
-  /**
-   * Ends a replay that has failed or was interrupted, and is not resumed. Moves the checkpoint, so that a try of unknown outcome has run already or never will.
-   *
-   * @param patience for a cluster that refuses
-   */
-  public void abandon(RespLink.Opener cluster, Duration patience) throws IOException {
+  /** Ends a replay that has failed or was interrupted, and is not resumed. Moves the checkpoint, so that a try of unknown outcome has run already or never will. */
+  public void abandon(RespLink.Opener cluster) throws IOException {
     if (!committed.equals(unansweredFrom)) return;
-    boolean interrupted = Thread.interrupted();
-    try (ClusterLink last = new ClusterLink(cluster, patience)) {
-      // If it fails, the try itself has moved the checkpoint.
-      last.moveCheckpoint(name, committed, ABANDONED);
-    } finally {
-      if (interrupted) Thread.currentThread().interrupt();
-    }
+    // If it fails, the try itself has moved the checkpoint.
+    ClusterLink.farewell(cluster, last -> last.moveCheckpoint(name, committed, ABANDONED));
   }
 
   @Override

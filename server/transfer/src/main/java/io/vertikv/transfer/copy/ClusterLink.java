@@ -29,6 +29,7 @@ public final class ClusterLink implements Closeable {
   }
 
   public static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration FAREWELL = Duration.ofSeconds(3);
   /** The lock may be that of our own first try, which is still copying a large value. */
   private static final int LOCK_PATIENCE_FACTOR = 30;
   private static final long PAUSE_MILLIS_MIN = 20;
@@ -61,6 +62,22 @@ public final class ClusterLink implements Closeable {
   public static ClusterLink forLoad(RespLink.Opener opener) {
     return new ClusterLink(opener, PATIENCE,
         opener.token() == null ? new WriteDeadline(opener.runtime(), opener.permit()) : null);
+  }
+
+  /** The requests of {@link #farewell}. */
+  @FunctionalInterface
+  public interface LastRequests {
+    void send(ClusterLink link) throws IOException;
+  }
+
+  /** For work that is ending: sends on a link of its own, with little patience, even if the thread is interrupted. The thread keeps its flag. */
+  public static void farewell(RespLink.Opener opener, LastRequests requests) throws IOException {
+    boolean interrupted = Thread.interrupted();
+    try (ClusterLink link = new ClusterLink(opener, FAREWELL)) {
+      requests.send(link);
+    } finally {
+      if (interrupted) Thread.currentThread().interrupt();
+    }
   }
 
   public CopyRuntime runtime() { return opener.runtime(); }

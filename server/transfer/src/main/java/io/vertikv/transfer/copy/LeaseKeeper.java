@@ -27,7 +27,6 @@ public final class LeaseKeeper implements Closeable {
   public static final String FOLLOWING = "follow";
   private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
   private static final long RENEWAL_MILLIS = 5_000;
-  private static final Duration FAREWELL = Duration.ofSeconds(3);
   private static final int NAME_AT = 1;
   private static final int FROM_AT = 5;
   private static final int TTL_AT = 7;
@@ -180,13 +179,10 @@ public final class LeaseKeeper implements Closeable {
   @Override
   public void close() {
     leave();
-    boolean interrupted = Thread.interrupted();
-    try (ClusterLink link = new ClusterLink(cluster, FAREWELL)) {
-      link.call("RETENTION", "DROP", name);
+    try {
+      ClusterLink.farewell(cluster, link -> link.call("RETENTION", "DROP", name));
     } catch (IOException failure) {
       LOG.warn("the retention lease {} is left to lapse: {}", name, failure.getMessage());
-    } finally {
-      if (interrupted) Thread.currentThread().interrupt();
     }
   }
 }

@@ -21,7 +21,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -42,7 +41,6 @@ public final class FileImport implements IndexListener, Closeable {
   /** A look at the clock for each short string would slow the import down. */
   private static final int KEYS_PER_PROGRESS = 64;
   private static final Set<String> ON_ALL_KEYS = Set.of("FLUSHALL", "FLUSHDB", "SWAPDB");
-  private static final Duration FAREWELL = Duration.ofSeconds(2);
   private static final String MAY_RUN_LATE = "If a node has stalled, restart it before you empty the cluster, or it may still run the last commands.";
 
   private final RespLink.Opener cluster;
@@ -229,7 +227,7 @@ public final class FileImport implements IndexListener, Closeable {
   /** The operator may empty the cluster next, and a stalled node must not add to it afterwards. */
   private void shutOutLastTry(Applier applier) {
     try {
-      applier.abandon(cluster, FAREWELL);
+      applier.abandon(cluster);
     } catch (IOException failure) {
       report.warn("the cluster could not be told to refuse unanswered commands (" + failure.getMessage() + "). "
           + MAY_RUN_LATE);

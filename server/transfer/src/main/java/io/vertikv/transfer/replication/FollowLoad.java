@@ -85,13 +85,10 @@ final class FollowLoad implements WritePermit, Closeable {
   /** When no write of the load can run any more. A notice that stays only makes another node wait. */
   @Override
   public synchronized void close() {
-    boolean interrupted = Thread.interrupted();
-    try (link; ClusterLink last = new ClusterLink(cluster, Following.FAREWELL)) {
-      if (notice.waitMillis() > 0) last.moveCheckpoint(name, notice.text(), "");
+    try (link) {
+      if (notice.waitMillis() > 0) ClusterLink.farewell(cluster, last -> last.moveCheckpoint(name, notice.text(), ""));
     } catch (IOException failure) {
       LOG.info("the end of a copy or a flush could not be recorded: {}", failure.getMessage());
-    } finally {
-      if (interrupted) Thread.currentThread().interrupt();
     }
   }
 }

@@ -24,7 +24,7 @@ final class Following {
   static final String LEASE = LeaseKeeper.FOLLOWING;
   private static final Logger LOG = LoggerFactory.getLogger(Following.class);
   /** The patience of a last write, after which following ends without it. */
-  static final Duration FAREWELL = Duration.ofSeconds(2);
+  private static final Duration FAREWELL = Duration.ofSeconds(2);
   /** An unchanged ancestry is announced again well before it expires. */
   private static final long ANNOUNCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 

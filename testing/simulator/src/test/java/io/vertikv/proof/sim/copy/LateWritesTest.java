@@ -374,7 +374,7 @@ class LateWritesTest extends SitesFixture {
           applier.flush();
         }
       });
-      applier.abandon(tool.to(target), Duration.ofSeconds(2));
+      applier.abandon(tool.to(target));
     }
     call(target, "DEL n");
     late.deliver();
