@@ -118,7 +118,7 @@ final class NodesOfOneCluster implements RespLink.Opener {
   }
 
   private boolean answers(RedisServer server) {
-    try (RespLink link = server.open(pingMillisMax, pingMillisMax)) {
+    try (RespLink link = server.open(Math.min(pingMillisMax, RedisServer.CONNECT_MILLIS), pingMillisMax)) {
       link.call("PING");
       return true;
     } catch (IOException failure) {

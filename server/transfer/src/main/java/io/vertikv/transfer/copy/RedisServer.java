@@ -27,7 +27,7 @@ import javax.net.ssl.SSLSocket;
  */
 public record RedisServer(String host, int port, String user, String password,
     SSLContext tls) implements RespLink.Opener {
-  private static final int CONNECT_MILLIS = 5_000;
+  public static final int CONNECT_MILLIS = 5_000;
   /** As Redis' repl-timeout. */
   private static final int SILENCE_MILLIS = 60_000;
   private static final Pattern ADDRESS = Pattern.compile("\\[?(.+?)]?:(\\d{1,5})");
