@@ -433,7 +433,7 @@ public final class Applier implements Closeable {
   public void abandon(RespLink.Opener cluster) throws IOException {
     if (!committed.equals(unansweredFrom)) return;
     // If it fails, the try itself has moved the checkpoint.
-    ClusterLink.farewell(cluster, last -> last.moveCheckpoint(name, committed, ABANDONED));
+    ClusterLink.sendLast(cluster, last -> last.moveCheckpoint(name, committed, ABANDONED));
   }
 
   @Override

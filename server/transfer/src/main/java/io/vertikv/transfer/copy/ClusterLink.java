@@ -29,7 +29,7 @@ public final class ClusterLink implements Closeable {
   }
 
   public static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final Duration FAREWELL = Duration.ofSeconds(3);
+  private static final Duration LAST_PATIENCE = Duration.ofSeconds(3);
   /** The lock may be that of our own first try, which is still copying a large value. */
   private static final int LOCK_PATIENCE_FACTOR = 30;
   private static final long PAUSE_MILLIS_MIN = 20;
@@ -64,16 +64,16 @@ public final class ClusterLink implements Closeable {
         opener.token() == null ? new WriteDeadline(opener.runtime(), opener.permit()) : null);
   }
 
-  /** The requests of {@link #farewell}. */
+  /** The requests of {@link #sendLast}. */
   @FunctionalInterface
   public interface LastRequests {
     void send(ClusterLink link) throws IOException;
   }
 
   /** For work that is ending: sends on a link of its own, with little patience, even if the thread is interrupted. The thread keeps its flag. */
-  public static void farewell(RespLink.Opener opener, LastRequests requests) throws IOException {
+  public static void sendLast(RespLink.Opener opener, LastRequests requests) throws IOException {
     boolean interrupted = Thread.interrupted();
-    try (ClusterLink link = new ClusterLink(opener, FAREWELL)) {
+    try (ClusterLink link = new ClusterLink(opener, LAST_PATIENCE)) {
       requests.send(link);
     } finally {
       if (interrupted) Thread.currentThread().interrupt();

@@ -180,7 +180,7 @@ public final class LeaseKeeper implements Closeable {
   public void close() {
     leave();
     try {
-      ClusterLink.farewell(cluster, link -> link.call("RETENTION", "DROP", name));
+      ClusterLink.sendLast(cluster, link -> link.call("RETENTION", "DROP", name));
     } catch (IOException failure) {
       LOG.warn("the retention lease {} is left to lapse: {}", name, failure.getMessage());
     }

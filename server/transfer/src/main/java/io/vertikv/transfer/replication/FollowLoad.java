@@ -86,7 +86,7 @@ final class FollowLoad implements WritePermit, Closeable {
   @Override
   public synchronized void close() {
     try (link) {
-      if (notice.waitMillis() > 0) ClusterLink.farewell(cluster, last -> last.moveCheckpoint(name, notice.text(), ""));
+      if (notice.waitMillis() > 0) ClusterLink.sendLast(cluster, last -> last.moveCheckpoint(name, notice.text(), ""));
     } catch (IOException failure) {
       LOG.info("the end of a copy or a flush could not be recorded: {}", failure.getMessage());
     }
