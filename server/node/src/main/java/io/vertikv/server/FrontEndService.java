@@ -22,6 +22,7 @@ import io.vertikv.server.node.Service;
 import io.vertikv.server.node.UnixSocketFile;
 import io.vertikv.server.store.StoreDisk;
 import io.vertikv.server.store.StoreService;
+import io.vertikv.store.loop.SystemClock;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /** The Redis ports and the Unix socket: one verticle per event loop. */
 final class FrontEndService implements Service {
@@ -160,8 +162,13 @@ final class FrontEndService implements Service {
     }).eventually(this::close);
   }
 
-  private Future<Void> close() {
-    return deployment == null ? Future.succeededFuture() : context.vertx().undeploy(deployment);
+  /** The verticles' loops coordinate transactions, also of other nodes, and need their timers for the last commits. */
+  private Future<?> close() {
+    if (deployment == null) return Future.succeededFuture();
+    long endNanos = SystemClock.nanos() + TimeUnit.MILLISECONDS.toNanos(frontEnd.config().drainMillis());
+    return Future.join(servers.stream().map(RespServer::drain).toList())
+        .eventually(() -> store.awaitLastAnswers(TimeUnit.NANOSECONDS.toMillis(endNanos - SystemClock.nanos())))
+        .eventually(() -> context.vertx().undeploy(deployment));
   }
 
   @Override

@@ -47,6 +47,8 @@ public final class RespServer extends VerticleBase {
   private WallClock clock = VertxLoop.MACHINE;
   private Loop loop;
   private FrontLoop frontLoop;
+  /** Null until the drain has begun. */
+  private Future<?> sessionsClosed;
   private final Optional<SecurePort> secure;
   private final int clusterClientOffset;
   private final List<ClientListener> others;
@@ -134,9 +136,21 @@ public final class RespServer extends VerticleBase {
     LOG.warn("refused a TLS connection of a client: {}{}", cause.getMessage(), handshakes.takeSuffix());
   }
 
-  /** Accepts nobody any more, and completes when the sessions have answered what they had read and are closed. */
+  /**
+   * Accepts nobody any more, and completes when the sessions have answered what they had read and are closed. The loop's timers go on running
+   * until the verticle is undeployed. Any thread.
+   */
+  public Future<?> drain() {
+    return Future.future(done -> context.runOnContext(_ -> stop().mapEmpty().onComplete(done)));
+  }
+
   @Override
   public Future<?> stop() {
+    if (sessionsClosed == null) sessionsClosed = closeSessions();
+    return sessionsClosed;
+  }
+
+  private Future<?> closeSessions() {
     long drainMillis = frontEnd.config().drainMillis();
     Promise<Void> drained = Promise.promise();
     List<Future<Void>> closing = servers.stream()

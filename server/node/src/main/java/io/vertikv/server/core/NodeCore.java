@@ -245,6 +245,12 @@ public final class NodeCore {
     new FirstReports(loops.home().loop(), placement::reportEarly, afterStep).start();
   }
 
+  /** Before a stop, once the leaders are handed over and the node's own clients are answered; see {@link LastAnswers}. */
+  public void awaitLastAnswers(long millisMax, Runnable done) {
+    new LastAnswers(loops, store.replicationTime(), done).await(millisMax,
+        routing == null ? (_, answered) -> answered.run() : routing::whenAnswered);
+  }
+
   public void everySecond() {
     boolean checksAll = seconds++ % secondsPerPass() == 0;
     health.everySecond();

@@ -76,6 +76,8 @@ public final class StoreRouting {
   /** By loop. */
   private final List<OfLoop> ofLoops = new ArrayList<>();
   /** By loop. */
+  private final List<OperationServer> operationServers = new ArrayList<>();
+  /** By loop. */
   private final List<LoopCounters> loopCounters = new ArrayList<>();
   /** One for each loop. A loop of the front end adds its own, on its thread. */
   private final Map<Loop, QuietReadServer> quietReadServers = new ConcurrentHashMap<>();
@@ -238,10 +240,16 @@ public final class StoreRouting {
           replicas,
           ofLoops.get(each.index()).coordinator, () -> ports.version().supports(Feature.IDLE_ATTEMPTS_END));
       OperationReader reader = tikv.reader(readers.apply(at), this::lackingForTikv);
-      each.handle(RequestKind.OPERATIONS, new OperationServer(environment, reader, KeySpaces.UNITS, config.limits()));
+      operationServers.add(new OperationServer(environment, reader, KeySpaces.UNITS, config.limits()));
+      each.handle(RequestKind.OPERATIONS, operationServers.getLast());
       each.handle(RequestKind.QUIET_READ, quietReadServer(at, ofLoops.get(each.index()).router));
       batchServer.readWith(at, reader);
     }
+  }
+
+  /** See {@link OperationServer#whenAnswered}. On that loop. */
+  void whenAnswered(StoreLoop loop, Runnable task) {
+    operationServers.get(loop.index()).whenAnswered(task);
   }
 
   List<Long> others() { return ports.member().otherStores(); }

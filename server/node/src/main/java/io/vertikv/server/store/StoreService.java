@@ -108,6 +108,8 @@ public final class StoreService implements Service {
   private final ClusterReach reach;
   private final DataCheck dataCheck;
   private final MemberCheck memberCheck;
+  /** False after a failure, when the store must close at once. */
+  private volatile boolean isHandingOver;
   private volatile boolean stopped;
   private long garbageTimer = -1;
   private boolean slotsMoved;
@@ -369,6 +371,7 @@ public final class StoreService implements Service {
   @Override
   public Future<?> handOver() {
     if (member.isAlone()) return Future.succeededFuture();
+    isHandingOver = true;
     Promise<Void> done = Promise.promise();
     // Half of the drain time is left for the last transfer and the placement group.
     long spreadNanos = Math.min(HAND_OVER_SPREAD_MILLIS_MAX, context.config().server().drainMillis() / 2)
@@ -382,6 +385,12 @@ public final class StoreService implements Service {
       done.complete();
     }));
     return done.future();
+  }
+
+  /** After {@link #handOver}; see {@link NodeCore#awaitLastAnswers}. Any thread. */
+  public Future<Void> awaitLastAnswers(long millisMax) {
+    if (!isHandingOver || millisMax <= 0) return Future.succeededFuture();
+    return Future.future(done -> loop.execute(() -> core.awaitLastAnswers(millisMax, done::complete)));
   }
 
   @Override

@@ -6,16 +6,19 @@ import io.vertikv.proof.sim.invariant.StoreLives;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.wire.WireReply;
 import io.vertikv.proof.workload.LoadRequest;
 import io.vertikv.proof.workload.RequestOutcome;
 import io.vertikv.proof.workload.Workload;
 import io.vertikv.proof.workload.WorkloadKind;
+import io.vertikv.txn.region.RegionConfig;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promise of a stop: clients of the other nodes get no error. */
 class RollingRestartRunTest {
@@ -25,16 +28,21 @@ class RollingRestartRunTest {
   private static final int DOWN_MILLIS_MAX = 3_000;
   private static final int CALM_MILLIS = 2_000;
   private static final int DELAY_MILLIS_MAX = 40;
+  private static final int LONG_KEYS = 3;
+  /** A region does not remember so long a reply, so its loss shows as an error. */
+  private static final String LONG_VALUE = "v".repeat(RegionConfig.OUTCOME_BYTES_MAX + 1);
 
-  private final RandomGenerator random = new SplittableRandom(1);
+  private RandomGenerator random;
   private final List<Workload> workloads = WorkloadKind.BASIC.stream().map(kind -> kind.on(kind.option())).toList();
   private QuietCluster quiet;
   /** The store that gets no new request; 0: none. */
   private long shutStore;
   private int done;
 
-  @Test
-  void noRequestFailsWhileEachNodeIsRestartedInTurn() {
+  @ParameterizedTest
+  @ValueSource(longs = {1, 7, 33})
+  void noRequestFailsWhileEachNodeIsRestartedInTurn(long seed) {
+    random = new SplittableRandom(seed);
     try (QuietCluster opened = new QuietCluster(REGIONS)) {
       quiet = opened;
       SimCluster cluster = quiet.cluster();
@@ -76,6 +84,15 @@ class RollingRestartRunTest {
     });
   }
 
+  /** A block that writes one or two keys, as a rule in different regions. */
+  private LoadRequest withLongReply() {
+    List<String> keys = random.ints(1 + random.nextInt(2), 0, LONG_KEYS).mapToObj(key -> "long:" + key).toList();
+    LoadRequest get = LoadRequest.get(keys.getFirst());
+    return LoadRequest.transaction(get.action(),
+        reply -> get.reading().apply(((WireReply.Items) reply).values().getFirst()),
+        keys.stream().map(key -> List.of("GETSET", key, LONG_VALUE)).toList());
+  }
+
   private long nowNanos() { return quiet.cluster().time().nowNanos(); }
 
   private final class Client {
@@ -106,7 +123,7 @@ class RollingRestartRunTest {
       do
         store = 1 + random.nextInt(QuietCluster.STORES);
       while (store == shutStore);
-      request = workloads.get(random.nextInt(workloads.size())).next(random);
+      request = random.nextBoolean() ? withLongReply() : workloads.get(random.nextInt(workloads.size())).next(random);
       pipeline = quiet.send(store, request.commands().stream().map(words -> String.join(" ", words)).toList());
     }
   }

@@ -13,6 +13,7 @@ import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.route.remote.OperationServer;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -374,6 +375,22 @@ class OrderedLineTest {
     cluster.time.settle();
     assertEquals(List.of("a", "b", "c", "d"), cluster.notebook.lines);
     assertEquals(0, cluster.servers.get(2L).busyRegions());
+  }
+
+  @Test
+  void aStoppingLeaderAwaitsTheOperationsThatItHasAndNoLaterOnes() {
+    RouteCluster cluster = RouteCluster.ledBy(2, limited(100, 1000));
+    cluster.replica(2).held = true;
+    cluster.run(writes("a", "b"));
+    List<List<String>> linesWhenAnswered = new ArrayList<>();
+    cluster.servers.get(2L).whenAnswered(() -> linesWhenAnswered.add(List.copyOf(cluster.notebook.lines)));
+    cluster.run(writes("c"));
+    assertEquals(List.of(), linesWhenAnswered);
+    cluster.replica(2).held = false;
+    cluster.replica(2).flush();
+    cluster.time.settle();
+    assertEquals(List.of(List.of("a", "b")), linesWhenAnswered);
+    assertEquals(List.of("a", "b", "c"), cluster.notebook.lines);
   }
 
   @Test

@@ -44,6 +44,8 @@ import java.util.random.RandomGenerator;
 public final class SimCluster implements MutatedReplica.Finder {
   private static final long CLOCK_ORIGIN_MAX = 1L << 45;
   private static final int NOTICE_MILLIS_MAX = 5;
+  /** The default of {@code server.drain}. */
+  private static final long DRAIN_MILLIS = 10_000;
   private static final long HAND_OVER_SPREAD_NANOS = 5_000 * SimScheduler.MILLI;
   /** Those of the first region and its peers. */
   private static final long IDS_BEFORE = 100;
@@ -407,15 +409,16 @@ public final class SimCluster implements MutatedReplica.Finder {
   public void stop(SimNode node, Runnable handedOver) {
     SimStore store = node.store();
     store.trace("is told to stop", 0, 0);
-    store.loop()
-        .execute(() -> store.core().placement().handOverLeaders(HAND_OVER_SPREAD_NANOS, () -> time.after(0, () -> {
-          if (node.store() != store) return;
-          store.trace("has handed over its leaders", 0, 0);
-          acts(SimFeature.GRACEFUL_STOPS);
-          handedOver.run();
-          crash(node, false);
-          if (calm) restart(node);
-        })));
+    Runnable end = () -> {
+      if (node.store() != store) return;
+      store.trace("has handed over its leaders", 0, 0);
+      acts(SimFeature.GRACEFUL_STOPS);
+      handedOver.run();
+      crash(node, false);
+      if (calm) restart(node);
+    };
+    store.loop().execute(() -> store.core().placement().handOverLeaders(HAND_OVER_SPREAD_NANOS,
+        () -> store.core().awaitLastAnswers(DRAIN_MILLIS, () -> time.after(0, end))));
   }
 
   /** A store that was lost, and was thought to be so for good, starts again; true: there is one. */

@@ -76,6 +76,10 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
   private final StreamOrders orders;
   /** By region; only of those with operations under way. */
   private final Map<Long, Load> loads = new HashMap<>();
+  /** Null until {@link #whenAnswered}. */
+  private Runnable allAnswered;
+  /** The operations without an outcome that were admitted before that call. */
+  private int awaited;
 
   public OperationServer(Environment environment, OperationReader reader, KeyUnits units, RouteConfig.Limits limits) {
     this.loop = environment.loop;
@@ -91,6 +95,12 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
 
   /** The number of regions with operations that have no outcome. */
   public int busyRegions() { return loads.size(); }
+
+  /** Once, before a stop. Later operations are not awaited, because they keep coming if no other store could take a region over. */
+  public void whenAnswered(Runnable task) {
+    allAnswered = task;
+    if (awaited == 0) task.run();
+  }
 
   /** The number of pairs of a region and a stream whose order is remembered. */
   public int rememberedOrders() {
@@ -241,6 +251,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
     private final ForgottenRequests forgotten;
     private final int bytes;
     private final Consumer<byte[]> answer;
+    private final boolean isAwaited = allAnswered == null;
 
     ServedOperation(RegionOperation operation, long fromStore, OperationRequest ask, StreamOrder order, int bytes,
         Consumer<byte[]> answer) {
@@ -262,6 +273,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
       load.operations++;
       load.bytes += bytes;
       order.underWay++;
+      if (isAwaited) awaited++;
     }
 
     @Override
@@ -315,7 +327,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
       if (--order.underWay == 0) order.usedNanos = loop.nanoTime();
       if (operation instanceof TracedOperation traced) traced.answered(failure);
       tell(answer, failure == null ? done : OperationResponse.failed(failure));
+      if (isAwaited && --awaited == 0 && allAnswered != null) allAnswered.run();
     }
-
   }
 }
