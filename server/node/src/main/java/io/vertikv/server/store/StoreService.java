@@ -110,6 +110,7 @@ public final class StoreService implements Service {
   private final MemberCheck memberCheck;
   /** False after a failure, when the store must close at once. */
   private volatile boolean isHandingOver;
+  private final Promise<Void> lastAnswers = Promise.promise();
   private volatile boolean stopped;
   private long garbageTimer = -1;
   private boolean slotsMoved;
@@ -390,7 +391,8 @@ public final class StoreService implements Service {
   /** After {@link #handOver}; see {@link NodeCore#awaitLastAnswers}. Any thread. */
   public Future<Void> awaitLastAnswers(long millisMax) {
     if (!isHandingOver || millisMax <= 0) return Future.succeededFuture();
-    return Future.future(done -> loop.execute(() -> core.awaitLastAnswers(millisMax, done::complete)));
+    loop.execute(() -> core.awaitLastAnswers(millisMax, lastAnswers::tryComplete));
+    return lastAnswers.future();
   }
 
   @Override
@@ -400,6 +402,8 @@ public final class StoreService implements Service {
   public Future<?> stop() {
     Vertx vertx = context.vertx();
     stopped = true;
+    // The shell may have given up waiting, and the loops' timers end with the store.
+    lastAnswers.tryComplete();
     vertx.cancelTimer(garbageTimer);
     core.store().quarantine().stop();
     loop.execute(core::stop);
