@@ -1,7 +1,6 @@
 package io.vertikv.proof.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -69,9 +69,12 @@ class PlacementTest {
       assertEquals(0, regions.getLong("gaps"));
       assertTrue(ctl(asked, "stores").contains("serving"));
       assertTrue(ctl(asked, "regions", "--key", "user:1").contains("replica-repair: nothing-to-do"));
-      assertFalse(ctl(asked, "schedulers").contains("paused"));
+      // Merges begin when the new cluster's version has risen, and the counts of reasons go on showing the pause before that.
+      await(asked, "schedulers",
+          said -> said.getJsonArray("schedulers").stream().allMatch(each -> ((JsonObject) each).getBoolean("runs")));
+      assertEquals(List.of(), pausedSchedulers(asked));
       assertEquals("done\n", ctl(asked, "schedulers", "pause", "merge"));
-      assertTrue(ctl(asked, "schedulers").contains("paused"));
+      assertEquals(List.of("merge"), pausedSchedulers(asked));
       assertTrue(ctl(asked, "operators").startsWith("operator"));
 
       assertEquals("done\n", ctl(asked, "config", "set", "disconnected-after-millis", "12000"));
@@ -97,6 +100,11 @@ class PlacementTest {
       assertEquals(0, new JsonObject(ctl(asked, "operators", "--json")).getJsonArray("history").size());
       answersAreWholeUnderANewLeader(cluster, asked);
     }
+  }
+
+  private static List<String> pausedSchedulers(ChaosNode asked) {
+    return Pattern.compile("(?m)^(\\S+) +paused ").matcher(ctl(asked, "schedulers")).results().map(row -> row.group(1))
+        .toList();
   }
 
   private static void answersAreWholeUnderANewLeader(ChaosCluster cluster, ChaosNode asked) throws Exception {
