@@ -62,6 +62,8 @@ public final class LayoutTrial {
         .isPresent());
     await("the layout is not the one that the setting and the stores call for", () -> placement()
         .filter(overview -> overview.layout().plan().isGathered() == mayGather(cluster, overview.record()))
+        // The load from before this trial may still count.
+        .filter(overview -> !overview.layout().plan().isGathered() || overview.layout().cause().isEmpty())
         .isPresent());
     if (!placement().orElseThrow().layout().plan().isGathered()) return;
     // ReplicaCount has checked that rules win.
