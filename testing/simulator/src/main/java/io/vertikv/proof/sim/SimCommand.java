@@ -16,8 +16,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -79,6 +81,14 @@ public final class SimCommand extends TrialCommand {
   @Option(names = "--without", paramLabel = "FEATURE", split = ",", description = "Features that no seed draws.")
   private List<String> without = List.of();
 
+  @Option(names = "--only", paramLabel = "FEATURE", split = ",",
+      description = "Of the seeds, run only those that draw one of these features. Each runs as without this option.")
+  private List<String> only = List.of();
+
+  @Option(names = "--skip", paramLabel = "FEATURE", split = ",",
+      description = "Of the seeds, skip those that draw one of these features.")
+  private List<String> skip = List.of();
+
   @Option(names = "--go-on", description = "Do not stop at a seed that fails; print one line for each.")
   private boolean keepGoing;
 
@@ -95,6 +105,7 @@ public final class SimCommand extends TrialCommand {
     checkAtLeast("--steps", steps, 1);
     features("--with", with);
     features("--without", without);
+    if (!only.isEmpty() || !skip.isEmpty()) checkSelection();
     if (isSized()) checkSize();
     if (baseline != null) checkBaseline();
     long first = seedOrNew(seed);
@@ -103,6 +114,11 @@ public final class SimCommand extends TrialCommand {
   }
 
   private boolean isSized() { return stores != null || regions != null; }
+
+  private void checkSelection() {
+    check(seeds != null && seeds > 1 && mutation == null && !isSized(),
+        "--only and --skip need --seeds above 1, and cannot be combined with --mutation or --stores");
+  }
 
   private void checkSize() {
     check(stores != null && regions != null, "--stores and --regions must be given together");
@@ -140,9 +156,10 @@ public final class SimCommand extends TrialCommand {
   private boolean explore(long first, PrintWriter out) throws InterruptedException {
     long count = seeds != null ? seeds : minutes == null ? 1 : Integer.MAX_VALUE;
     if (count == 1) return once(first, out);
+    Predicate<SimPlan> selection = selection();
     out.printf("from seed %d on%n", first);
     out.flush();
-    SeedSearch search = search(Mutation.NONE, first, count);
+    SeedSearch search = search(plans(Mutation.NONE, first, count).filter(selection));
     if (keepGoing) search.keepGoing(broken -> {
       out.printf("seed %d: VIOLATION: %s%n", broken.plan().seed(), broken.result().violation());
       out.flush();
@@ -154,6 +171,7 @@ public final class SimCommand extends TrialCommand {
     });
     Optional<SeedSearch.Failure> failure = search.run(threads);
     if (!keepGoing) failure.ifPresent(broken -> report(broken.plan(), broken.result(), out));
+    check(failure.isPresent() || search.ended() > 0 || minutes != null, "--only and --skip leave none of the seeds");
     out.println(search.totals().text());
     return failure.isEmpty();
   }
@@ -165,10 +183,19 @@ public final class SimCommand extends TrialCommand {
     return result.held();
   }
 
-  private SeedSearch search(Mutation broken, long first, long count) {
+  private Predicate<SimPlan> selection() {
+    Set<SimFeature> wanted = features("--only", only);
+    Set<SimFeature> skipped = features("--skip", skip);
+    return plan -> (wanted.isEmpty() || plan.drawsAny(wanted)) && !plan.drawsAny(skipped);
+  }
+
+  private Stream<SimPlan> plans(Mutation broken, long first, long count) {
+    return LongStream.range(first, first + count).mapToObj(seed -> plan(seed, broken));
+  }
+
+  private SeedSearch search(Stream<SimPlan> plans) {
     long nanos = minutes == null ? TimeUnit.DAYS.toNanos(FOREVER_DAYS) : (long) (minutes * 60 * NANOS_PER_SECOND);
-    return new SeedSearch(LongStream.range(first, first + count).mapToObj(seed -> plan(seed, broken)).iterator(),
-        System.nanoTime() + nanos);
+    return new SeedSearch(plans.iterator(), System.nanoTime() + nanos);
   }
 
   private SimPlan plan(long seed, Mutation broken) {
@@ -215,7 +242,7 @@ public final class SimCommand extends TrialCommand {
 
   private boolean catches(Mutation each, long first, PrintWriter out) throws InterruptedException {
     int most = seeds != null ? seeds : isSized() ? SIZED_MUTATION_SEEDS : MUTATION_SEEDS;
-    Optional<SeedSearch.Failure> noticed = search(each, first, most).run(threads);
+    Optional<SeedSearch.Failure> noticed = search(plans(each, first, most)).run(threads);
     if (noticed.isPresent()) {
       SimResult result = noticed.get().result();
       if (text) result.trace().forEach(out::println);

@@ -9,6 +9,7 @@ import io.vertikv.proof.sim.profile.IdleProfile;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.proof.sim.profile.SizedProfile;
 import io.vertikv.proof.sim.profile.Swarm;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Optional;
@@ -62,6 +63,12 @@ public record SimPlan(long seed, long steps, Mutation mutation, boolean text, bo
   /** The features of the seed's run of one cluster, if it has one. */
   Set<SimFeature> featuresOfLastRun() {
     return afterSecondCopy().orElse(this).profile().swarm().present();
+  }
+
+  /** Whether the seed's run, or its run after that of a second copy, has one of the features. */
+  boolean drawsAny(Set<SimFeature> features) {
+    return !Collections.disjoint(features, profile().swarm().present())
+        || !Collections.disjoint(features, featuresOfLastRun());
   }
 
   boolean isIdle() {
