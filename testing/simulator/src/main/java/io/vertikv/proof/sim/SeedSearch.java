@@ -60,9 +60,6 @@ final class SeedSearch {
     return Optional.ofNullable(failure.get());
   }
 
-  /** The number of seeds that have ended. */
-  long ended() { return ended.get(); }
-
   /** Of the runs that held. */
   SimTotals totals() { return totals; }
 

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -116,8 +117,8 @@ public final class SimCommand extends TrialCommand {
   private boolean isSized() { return stores != null || regions != null; }
 
   private void checkSelection() {
-    check(seeds != null && seeds > 1 && mutation == null && !isSized(),
-        "--only and --skip need --seeds above 1, and cannot be combined with --mutation or --stores");
+    check(seeds != null && seeds > 1, "--only and --skip need --seeds above 1");
+    check(mutation == null && !isSized(), "--only and --skip cannot be combined with --mutation or --stores");
   }
 
   private void checkSize() {
@@ -156,10 +157,11 @@ public final class SimCommand extends TrialCommand {
   private boolean explore(long first, PrintWriter out) throws InterruptedException {
     long count = seeds != null ? seeds : minutes == null ? 1 : Integer.MAX_VALUE;
     if (count == 1) return once(first, out);
-    Predicate<SimPlan> selection = selection();
+    Iterator<SimPlan> selected = plans(Mutation.NONE, first, count).filter(selection()).iterator();
+    check(selected.hasNext(), "--only and --skip leave none of the seeds");
     out.printf("from seed %d on%n", first);
     out.flush();
-    SeedSearch search = search(plans(Mutation.NONE, first, count).filter(selection));
+    SeedSearch search = search(selected);
     if (keepGoing) search.keepGoing(broken -> {
       out.printf("seed %d: VIOLATION: %s%n", broken.plan().seed(), broken.result().violation());
       out.flush();
@@ -171,7 +173,6 @@ public final class SimCommand extends TrialCommand {
     });
     Optional<SeedSearch.Failure> failure = search.run(threads);
     if (!keepGoing) failure.ifPresent(broken -> report(broken.plan(), broken.result(), out));
-    check(failure.isPresent() || search.ended() > 0 || minutes != null, "--only and --skip leave none of the seeds");
     out.println(search.totals().text());
     return failure.isEmpty();
   }
@@ -193,9 +194,9 @@ public final class SimCommand extends TrialCommand {
     return LongStream.range(first, first + count).mapToObj(seed -> plan(seed, broken));
   }
 
-  private SeedSearch search(Stream<SimPlan> plans) {
+  private SeedSearch search(Iterator<SimPlan> plans) {
     long nanos = minutes == null ? TimeUnit.DAYS.toNanos(FOREVER_DAYS) : (long) (minutes * 60 * NANOS_PER_SECOND);
-    return new SeedSearch(plans.iterator(), System.nanoTime() + nanos);
+    return new SeedSearch(plans, System.nanoTime() + nanos);
   }
 
   private SimPlan plan(long seed, Mutation broken) {
@@ -242,7 +243,7 @@ public final class SimCommand extends TrialCommand {
 
   private boolean catches(Mutation each, long first, PrintWriter out) throws InterruptedException {
     int most = seeds != null ? seeds : isSized() ? SIZED_MUTATION_SEEDS : MUTATION_SEEDS;
-    Optional<SeedSearch.Failure> noticed = search(plans(each, first, most)).run(threads);
+    Optional<SeedSearch.Failure> noticed = search(plans(each, first, most).iterator()).run(threads);
     if (noticed.isPresent()) {
       SimResult result = noticed.get().result();
       if (text) result.trace().forEach(out::println);

@@ -19,8 +19,6 @@ import io.vertikv.proof.sim.sized.CostComparison;
 import io.vertikv.proof.sim.sized.PhaseCosts;
 import io.vertikv.proof.sim.sized.SizedCosts;
 import io.vertikv.proof.sim.sized.SizedPhase;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -120,7 +118,7 @@ class SizedRunTest {
   @Test
   @Tag("slow")
   void theCommandPrintsBothRunsAndTheirComparison() {
-    Printed printed = command("--seed 1 --stores 3 --regions 3 --baseline 3");
+    SimOutput printed = SimOutput.of("--seed 1 --stores 3 --regions 3 --baseline 3");
     assertEquals(0, printed.exitCode(), printed.text());
     for (String part : List.of("3 stores in 3 zones, 3 regions", "for each request, above idle",
         "with 3: at most 2 times as many"))
@@ -185,18 +183,9 @@ class SizedRunTest {
       --stores 5 --regions 5 --baseline 3 --seeds 2 | --baseline cannot be combined with
       """)
   void badOptionsAreRefused(String arguments, String error) {
-    Printed printed = command(arguments);
+    SimOutput printed = SimOutput.of(arguments);
     assertEquals(CommandLine.ExitCode.USAGE, printed.exitCode());
     assertTrue(printed.text().startsWith(error), printed.text());
-  }
-
-  private record Printed(int exitCode, String text) {}
-
-  private static Printed command(String arguments) {
-    StringWriter text = new StringWriter();
-    PrintWriter out = new PrintWriter(text, true);
-    int exitCode = new CommandLine(new SimCommand()).setOut(out).setErr(out).execute(arguments.split(" ", -1));
-    return new Printed(exitCode, text.toString());
   }
 
   private static SimPlan plan(int stores, int regions, Mutation mutation) {
