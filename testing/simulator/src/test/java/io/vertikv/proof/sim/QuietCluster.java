@@ -61,7 +61,6 @@ public final class QuietCluster implements AutoCloseable {
     time = new SimScheduler(random.of("ties"));
     cluster = new SimCluster(random, time, new SimTrace(time, false), mutation,
         new SizedProfile(new SimRandom(plan.seed()), plan.size().orElseThrow(), route, hardware));
-    cluster.network().keepOrder();
     for (SimNode node : cluster.nodes()) cluster.network().delay(node.id(), distanceMillis * SimScheduler.MILLI / 2);
     pass(SETTLING_MILLIS);
   }

@@ -67,8 +67,7 @@ public final class RankWorkload implements OnlineWorkload {
     if (isOver()) return null;
     if (writes.isEmpty()) return query(random);
     Question pipeline = null;
-    // The healed network may still reorder requests, which no real connection does. A leader then refuses most of a long pipeline.
-    for (List<String> write : pagesAtEnd == Long.MAX_VALUE ? writes : List.of(writes.getFirst())) {
+    for (List<String> write : writes) {
       pipeline = new Question(write, reply -> {
         if (reply instanceof WireReply.Failure) violation.accept(write + " was answered " + reply);
         writes.remove(write);

@@ -36,7 +36,6 @@ public final class SimNetwork {
   private long raftDroppedTo;
   private long handOversDroppedFrom;
   private boolean calm;
-  private boolean keepsOrder;
 
   /** Stores tell each other what they run, and may want no connection then. */
   public interface Greeting {
@@ -56,15 +55,10 @@ public final class SimNetwork {
 
   public void greetWith(Greeting rule) { greeting = rule; }
 
-  /** From here on it only takes time. */
+  /** From here on messages only take time, and arrive in order. A leader refuses operations that overtake each other. */
   public void calm() {
     calm = true;
     heal();
-  }
-
-  /** From here on messages arrive in order, as on a sound connection. A leader refuses operations that overtake each other. */
-  public void keepOrder() {
-    keepsOrder = true;
   }
 
   boolean isCalm() { return calm; }
@@ -142,7 +136,7 @@ public final class SimNetwork {
     }
     long delay = delayNanos() + extraNanos[(int) from] + extraNanos[(int) to];
     int link = (int) link(from, to);
-    if (keepsOrder || profile.orderly() || !doubles && losesConnections()) {
+    if (calm || profile.orderly() || !doubles && losesConnections()) {
       lastArrival[link] = Math.max(lastArrival[link] + 1, time.nowNanos() + delay);
       delay = lastArrival[link] - time.nowNanos();
     } else {

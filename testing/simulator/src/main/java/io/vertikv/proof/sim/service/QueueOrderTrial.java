@@ -47,7 +47,6 @@ public final class QueueOrderTrial {
   public void run() {
     if (!cluster.programs().isUpgraded() || !cluster.programs().supported(Feature.RESERVED_TURNS)) return;
     cluster.nodes().forEach(SimNode::endLingeringFaults);
-    cluster.network().keepOrder();
     passUntil(RECOVERY_MILLIS, () -> false);
     for (int round = 0; round < ROUNDS; round++) play("order" + random.nextInt(1_000_000));
   }

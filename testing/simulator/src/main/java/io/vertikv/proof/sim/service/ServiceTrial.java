@@ -53,7 +53,6 @@ public final class ServiceTrial {
     // A lost store that ran an earlier program holds the cluster version back.
     if (!cluster.programs().isUpgraded()) return;
     cluster.nodes().forEach(SimNode::endLingeringFaults);
-    cluster.network().keepOrder();
     List<SimNode> members = Members.staying(cluster);
     prepare(members);
     for (SimFeature fault : drawFaults()) {
