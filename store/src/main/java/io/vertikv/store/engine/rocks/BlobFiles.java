@@ -106,10 +106,8 @@ final class BlobFiles {
   private static boolean isSound(ByteBuffer header) {
     if (header.getInt() != MAGIC || header.getInt() != VERSION || header.getInt() != Family.WRITE.id()) return false;
     if ((header.get() & 1) != 0) return false;
-    byte compression = header.get();
-    return (compression == CompressionType.LZ4_COMPRESSION.getValue()
-        || compression == CompressionType.NO_COMPRESSION.getValue())
-        && header.getLong() == 0 && header.getLong() == 0;
+    // Every release has written LZ4, and RocksDB compares this field with the compression that a value's reference names.
+    return header.get() == CompressionType.LZ4_COMPRESSION.getValue() && header.getLong() == 0 && header.getLong() == 0;
   }
 
   private static ByteBuffer read(DataInputStream in, int count) throws IOException {

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.CompressionType;
 import org.rocksdb.RocksDBException;
 
 /** Bytes change in the middle of a blob file that three regions share. */
@@ -293,6 +294,21 @@ class BlobRepairTest {
       bare.parts.blobRepair.suspect();
       bare.parts.blobRepair.look(_ -> {});
       assertTrue(bare.parts.blobRepair.mayCollect());
+    }
+  }
+
+  /** One bit turns the code of LZ4 into that of no compression. */
+  @Test
+  void aHeaderThatNamesNoCompressionConcernsAllKeys() throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(blobs.toFile(), "rw")) {
+      file.seek(13);
+      file.write(CompressionType.NO_COMPRESSION.getValue());
+    }
+
+    try (RocksEngine engine = RocksEngine.open(folder, CONFIG)) {
+      assertEquals(EngineFailure.Kind.CORRUPTION,
+          assertThrows(EngineFailure.class, () -> check(engine, range(0, 1), 0, BYTES)).kind());
+      assertEquals(Optional.of(KeyRange.ALL), engine.damagedKeysIn(engine.blobFiles().getFirst()));
     }
   }
 }
