@@ -41,8 +41,10 @@ public final class RocksNatives {
     Path partial = Files.createTempFile(folder, "rocksdb", ".partial");
     try (InputStream in = resource().openStream()) {
       Files.copy(in, partial, StandardCopyOption.REPLACE_EXISTING);
+      return Files.move(partial, library, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(partial);
     }
-    return Files.move(partial, library, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static long sizeInJar() throws IOException { return resource().openConnection().getContentLengthLong(); }

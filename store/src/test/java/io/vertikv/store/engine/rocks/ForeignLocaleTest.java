@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.vertikv.store.ChildProcess;
 import io.vertikv.store.os.SystemError;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -13,7 +14,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Java sets the C library's locale at its start, so the checks run in a child process. */
 @Tag("slow")
 class ForeignLocaleTest {
-  private static final int SECONDS_MAX = 120;
-
   @TempDir
   Path folder;
 
@@ -32,27 +31,17 @@ class ForeignLocaleTest {
   void blobFilesAreCollectedAndErrorsAreRecognizedInGerman(String charset) throws IOException, InterruptedException {
     assumeTrue(Files.exists(Path.of("/usr/share/i18n/locales/de_DE")), "the package 'locales' is not installed");
     String locale = "de_DE." + charset;
-    run("C", "localedef", "-i", "de_DE", "-f", charset, folder.resolve(locale).toString());
-    assertEquals(",", run(locale, "locale", "decimal_point").strip());
+    run("C", new ProcessBuilder("localedef", "-i", "de_DE", "-f", charset, folder.resolve(locale).toString()));
+    assertEquals(",", run(locale, new ProcessBuilder("locale", "decimal_point")).strip());
 
-    run(locale, Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-Djava.io.tmpdir=" + folder, "-cp",
-        System.getProperty("java.class.path"), Child.class.getName(), folder.resolve("database").toString());
+    run(locale, ChildProcess.java(folder, List.of(), Child.class, folder.resolve("database").toString()));
   }
 
-  private String run(String locale, String... command) throws IOException, InterruptedException {
-    Path log = folder.resolve("output");
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
+  private String run(String locale, ProcessBuilder builder) throws IOException, InterruptedException {
     builder.environment().put("LOCPATH", folder.toString());
     builder.environment().put("LC_ALL", locale);
     builder.environment().remove("LANGUAGE");
-    Process process = builder.start();
-    boolean ended = process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
-    process.destroyForcibly().waitFor();
-    String output = Files.readString(log, StandardCharsets.ISO_8859_1);
-    assertTrue(ended, "it did not end: " + output);
-    assertEquals(0, process.exitValue(), output);
-    return output;
+    return ChildProcess.run(builder, folder);
   }
 
   static final class Child {
@@ -61,6 +50,8 @@ class ForeignLocaleTest {
     public static void main(String[] arguments) throws IOException {
       String full = assertThrows(IOException.class, () -> Files.write(Path.of("/dev/full"), new byte[1])).getMessage();
       assertTrue(SystemError.NO_SPACE.isIn(full), full);
+      String ofNetty = new String(full.getBytes(System.getProperty("native.encoding")), StandardCharsets.UTF_8);
+      assertTrue(SystemError.NO_SPACE.isIn(ofNetty), ofNetty);
       assertFalse(SystemError.ADDRESS_IN_USE.isIn(full), full);
       InetAddress here = InetAddress.getLoopbackAddress();
       try (ServerSocket first = new ServerSocket(0, 1, here)) {

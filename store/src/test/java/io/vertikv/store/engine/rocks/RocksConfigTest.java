@@ -1,6 +1,7 @@
 package io.vertikv.store.engine.rocks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -84,5 +85,12 @@ class RocksConfigTest {
         assertEquals(bits > 0, filterBytes > 0);
       }
     }
+  }
+
+  @Test
+  void aFolderWithoutTheLibraryAndASymbolThatTheLibraryLacksAreNoFailures() throws IOException {
+    RocksNatives.load(folder.resolve("absent"));
+
+    assertFalse(RocksC.exports("rocksdb_no_such_function"));
   }
 }
