@@ -242,4 +242,16 @@ class HostReportsTest {
     bench.step(new AppendAccepted(3, 2, 0, 0));
     assertEquals(ProgressState.REPLICATING, bench.node().status().peers().getLast().state());
   }
+
+  @Test
+  void aRestoreThatEndsWithoutALeaderIsReportedToNobody() {
+    Bench bench = new Bench(3, 2, 1, 1);
+    bench.step(new InstallSnapshot(2, 2, SNAPSHOT));
+    bench.step(new VoteReply(3, 3, false));
+
+    bench.host().restore(SNAPSHOT, mark -> TestState.initial(mark.membership()));
+
+    assertEquals(List.of(), bench.settle());
+    assertEquals(8, bench.node().commitIndex());
+  }
 }

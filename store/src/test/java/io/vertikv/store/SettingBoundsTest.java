@@ -10,9 +10,11 @@ import io.vertikv.store.group.WriteBehind;
 import io.vertikv.store.raftlog.RaftLogConfig;
 import io.vertikv.store.raftlog.writer.LogWriterConfig;
 import io.vertikv.store.raftlog.writer.SyncMode;
+import io.vertikv.store.rpc.LoopPlacement;
 import io.vertikv.store.rpc.RpcConfig;
 import io.vertikv.store.rpc.StoreAddress;
 import io.vertikv.store.rpc.StoreIdentity;
+import io.vertikv.store.rpc.link.Exchange;
 import io.vertikv.store.snapshot.SnapshotConfig;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
@@ -65,10 +67,15 @@ class SettingBoundsTest {
         least("bytesAtRest", 9, n -> new AdmissionLimits(0, 9, n)));
   }
 
+  private static Exchange exchangeOf(int loops) {
+    return new Exchange(new StoreIdentity(0, 1, 1), RpcConfig.defaults(), LoopPlacement.FIRST, loops);
+  }
+
   static Stream<Arguments> peers() {
     NodeVersion newest = new NodeVersion("", Feature.NEWEST);
     return Stream.of(least("host", 1, n -> new StoreAddress("h".repeat(n), 1)),
         least("port", 1, n -> new StoreAddress("h", n)), most("port", 0xFFFF, n -> new StoreAddress("h", n)),
+        least("loops", 1, SettingBoundsTest::exchangeOf), most("loops", 0xFFFF, SettingBoundsTest::exchangeOf),
         least("store", 1, n -> new StoreIdentity(0, n, 1)), least("incarnation", 1, n -> new StoreIdentity(0, 1, n)),
         most("frameBytesTarget", 1024, n -> new RpcConfig.Limits(1024, n, 1, 0, 1, 1, 1)),
         least("silenceMillis", 20, n -> new RpcConfig.Intervals(10, n, 10, 1, 1)),

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.bytes.MalformedBytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -216,5 +217,16 @@ class EngineBatchTest {
     byte[] lower = {1};
     for (int i = 0; i < FamilyChanges.CHANGES_MAX; i++) batch.delete(Family.WRITE, lower);
     assertSame(batch, batch.sorted());
+  }
+
+  @Test
+  void aChangeWithAnUnknownTagOrFamilyIsNotShownAsAnother() {
+    int tagAt = new EngineBatch().sizeBytes();
+    for (int at : List.of(tagAt, tagAt + 1)) {
+      EngineBatch batch = new EngineBatch().delete(Family.WRITE, utf8("a"));
+      batch.buffer()[at] = 0x7E;
+      String said = assertThrows(MalformedBytes.class, () -> seen(batch)).getMessage();
+      assertEquals("write batch: unknown " + (at == tagAt ? "tag" : "family") + " 126", said);
+    }
   }
 }

@@ -29,6 +29,7 @@ import io.vertikv.store.engine.FailingEngine;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.ReadTier;
+import io.vertikv.store.group.catchup.CatchUpBudget;
 import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.PeerAddresses;
@@ -73,11 +74,16 @@ final class GroupCluster {
   final HandLoop loop = new HandLoop();
   private final List<Store> stores = new ArrayList<>();
   private final SyncMode mode;
+  private final long catchUpBytesPerSecond;
 
   GroupCluster() { this(SyncMode.ALWAYS); }
 
-  GroupCluster(SyncMode mode) {
+  GroupCluster(SyncMode mode) { this(mode, 0); }
+
+  /** @param catchUpBytesPerSecond 0: no limit */
+  GroupCluster(SyncMode mode, long catchUpBytesPerSecond) {
     this.mode = mode;
+    this.catchUpBytesPerSecond = catchUpBytesPerSecond;
     for (long id = 1; id <= 4; id++) stores.add(new Store(id, Logs.device()));
     store(1).group.campaign();
     until(() -> stores.subList(0, 3).stream().allMatch(store -> store.group.appliedIndex() > 0));
@@ -154,13 +160,14 @@ final class GroupCluster {
           GroupCluster::fail);
       apply = new ApplyWorker(lanes, engine, WriteBehind.NONE, GroupCluster::fail);
       apply.start("apply");
-      OtherStores others = new OtherStores(_ -> true, new StoreSupports(id), new Succession(id));
+      OtherStores others = new OtherStores(other -> other != 0, new StoreSupports(id), new Succession(id));
       groups = new LoopGroups(loop, new RequestDispatcher(), (_, _) -> null, others);
       groups.onBreakdown((_, evidence) -> breakdowns.add(evidence));
       snapshots = new GroupSnapshots(new GroupSnapshots.Environment(loop, loop::execute, this, engine,
           new SnapshotStore(disk)), new SnapshotBudget(TRANSFERS), groups, fatal::add);
-      GroupHost host = new GroupHost(loop, writer, apply, engine, new GroupWire(loop, this, others), this::work,
-          RaftConfig.defaults(), NEVER_IDLE);
+      GroupWire wire = new GroupWire(loop, this, others,
+          new CatchUpBudget(catchUpBytesPerSecond, RaftConfig.defaults().inflightBytesMax()), () -> true);
+      GroupHost host = new GroupHost(loop, writer, apply, engine, wire, this::work, RaftConfig.defaults(), NEVER_IDLE);
       RaftGroup.Identity identity = FOUNDERS.contains(id)
           ? new RaftGroup.Identity(GROUP, id, FOUNDERS, HOMES)
           : new RaftGroup.Identity(GROUP, id, Membership.UNINITIALISED, PeerAddresses.NONE);

@@ -53,11 +53,32 @@ class GroupFailureTest {
     assertEquals(leader.group.appliedIndex() + 1, leader.log.group(GROUP).firstIndex());
   }
 
-  private long abandonmentsAfterCheck(boolean exhausted) {
+  @Test
+  void aReplicaThatIsDestroyedDuringACheckCountsNoRetainedBytes() {
+    cluster.store(3).connected = false;
+    cluster.write(10);
+    LogCompactor compactor = compactorOfLeader(false);
+    compactor.check();
+    cluster.loop.run();
+    assertTrue(compactor.retainedBytes() > 0);
+
+    compactor.check();
+    compactor.remove(leader.group);
+    cluster.loop.run();
+
+    assertEquals(0, compactor.retainedBytes());
+  }
+
+  private LogCompactor compactorOfLeader(boolean exhausted) {
     LogCompactor compactor = new LogCompactor(leader.engine, Runnable::run, leader.log,
         () -> new LogBounds(100, 1 << 30, 1 << 20, 0, exhausted), () -> true);
     compactor.add(new LogCompactor.Replica(leader.group, cluster.loop, _ -> leader.group.appliedIndex(),
         _ -> LogRetention.StateSize.SMALL, () -> Long.MAX_VALUE));
+    return compactor;
+  }
+
+  private long abandonmentsAfterCheck(boolean exhausted) {
+    LogCompactor compactor = compactorOfLeader(exhausted);
     compactor.check();
     cluster.runSeconds(1);
     return compactor.abandonments();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.membership.PeerChange;
+import io.vertikv.raft.message.Heartbeat;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.group.GroupMembers.Progress;
@@ -157,5 +158,16 @@ class GroupMembersTest {
     comeAndGo(193, 200);
     PeerAddresses recorded = GroupRecord.addresses(cluster.store(2).engine, GroupCluster.GROUP).orElseThrow();
     assertEquals(List.of(1L, 2L, 3L, 12L), List.copyOf(recorded.storeOfPeer().headMap(13L).keySet()));
+  }
+
+  @Test
+  void aLeaderThatIsDeposedBeforeItsProposalSendsTheRequestElsewhere() {
+    GroupMembers deposed = new GroupMembers(first, store -> {
+      first.step(2, new Heartbeat(2, first.term() + 1, 0, 0, 0));
+      return store;
+    }, first::transferLeader);
+
+    assertEquals(new Progress.Elsewhere(2), deposed.add(4));
+    assertEquals(GroupCluster.FOUNDERS, first.membership());
   }
 }

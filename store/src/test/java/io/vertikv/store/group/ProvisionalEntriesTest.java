@@ -195,8 +195,8 @@ class ProvisionalEntriesTest {
     assertEquals(List.of("a", expected, "c"), applied);
   }
 
-  @Test
-  void aRemovedReplicaAppliesNoEntryWhosePreparationEndsLater() {
+  /** Returns what lets each entry "b" pass whose preparation has begun. */
+  private List<Runnable> gateAtB() {
     List<Runnable> passes = new ArrayList<>();
     group.gate(new ApplyGate() {
       @Override
@@ -205,6 +205,25 @@ class ProvisionalEntriesTest {
       @Override
       public void prepare(LogEntry entry, Runnable pass) { passes.add(pass); }
     });
+    return passes;
+  }
+
+  @Test
+  void aRemovedReplicaBeginsNoPreparation() {
+    List<Runnable> passes = gateAtB();
+    receive(1, 0, 0, "b");
+    work();
+    receive(1, 1, 1);
+
+    group.retire(() -> {});
+    work();
+
+    assertEquals(List.of(), passes);
+  }
+
+  @Test
+  void aRemovedReplicaAppliesNoEntryWhosePreparationEndsLater() {
+    List<Runnable> passes = gateAtB();
     receive(1, 0, 2, "a", "b");
     work();
     group.retire(() -> {});

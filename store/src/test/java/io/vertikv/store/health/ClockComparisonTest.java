@@ -426,4 +426,18 @@ class ClockComparisonTest {
     @Override
     public boolean inLoop() { return true; }
   }
+
+  @Test
+  void aSingleNodeFollowsItsClockAlsoAfterAnotherStoreHasAnswered() {
+    start(0);
+    stores.add(new Store(1, HOUR));
+    stores.getLast().open();
+
+    stores.getFirst().probes.probe(1);
+    deliver();
+    shift(-HOUR, 0);
+
+    assertEquals(1, stores.getFirst().probes.answers().size());
+    assertErrors(-HOUR, HOUR);
+  }
 }

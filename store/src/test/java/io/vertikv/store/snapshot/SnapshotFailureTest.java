@@ -365,4 +365,30 @@ class SnapshotFailureTest {
     assertEquals(new SnapshotAnswer.Unknown(), ask(new SnapshotRequest.Finish(transfers.get(0))));
     assertEquals(new SnapshotAnswer.Complete(), ask(new SnapshotRequest.Finish(transfers.get(1))));
   }
+
+  @Test
+  void anOfferThatIsRepeatedWhileTheFolderIsMadeIsToldToComeAgain() {
+    List<SnapshotAnswer> answers = new ArrayList<>();
+    for (int i = 0; i < 2; i++) {
+      pair.receiver.asked(SnapshotPair.SENDER, SnapshotWire.encode(offer(TRANSFER, MANIFEST)),
+          answer -> answers.add(SnapshotWire.answer(answer)));
+    }
+    pair.loop.runForMillis(10);
+
+    assertEquals(List.of(new SnapshotAnswer.Busy(), new Expect(0, 0)), answers);
+  }
+
+  @Test
+  void aSnapshotThatIsCancelledAgainOrAfterItsEndHasOneOutcome() {
+    SnapshotSender.Handle sent = pair.send(1);
+    assertInstanceOf(SendOutcome.Sent.class, awaitOutcome());
+    sent.cancel();
+    SnapshotSender.Handle cancelled = pair.send(1);
+    cancelled.cancel();
+    cancelled.cancel();
+    pair.loop.runForMillis(100);
+
+    assertEquals(List.of(new SendOutcome.Cancelled()), pair.outcomes);
+    assertEquals(Optional.of(POINT), pair.receiver.point(POINT.id()), "it was not abandoned");
+  }
 }

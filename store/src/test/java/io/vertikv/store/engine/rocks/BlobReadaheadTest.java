@@ -2,12 +2,15 @@ package io.vertikv.store.engine.rocks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.Family;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.URI;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,5 +120,40 @@ class BlobReadaheadTest {
     assertEquals(0, blobs.size(0));
     for (int file = 1; file <= 1 << 17; file++) assertEquals(0, blobs.size(file));
     assertEquals(7, blobs.size(0));
+  }
+
+  @Test
+  void aWindowThatEndsInOneTableLeavesOutTheLaterTablesOfItsLevel() throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(folder, CONFIG, false);
+        CompactionOptions small = new CompactionOptions().setOutputFileSizeLimit(1)) {
+      TableCatalog catalog = bare.parts.catalogs.get(Family.WRITE);
+      for (int row = 0; row < 1_000; row++) bare.put(Family.WRITE, row, BYTES);
+      bare.parts.flush();
+      bare.parts.db.compactFiles(small, bare.parts.handle(Family.WRITE),
+          List.of(catalog.current().all().getFirst().fileName()), LiveTable.LAST_LEVEL, 0, null);
+      assertTrue(catalog.current().all().size() > 1);
+
+      BlobReadahead.Window window = new BlobReadahead(folder, bare.options.sampling(), catalog, 10 * BYTES)
+          .window(RandomRows.range(0, 1_000));
+
+      assertEquals(RandomRows.range(0, 10), window.keys());
+      assertEquals(1, window.runs().size());
+      assertEquals(10.4 * BYTES, (double) window.runs().getFirst().end(), BYTES / 2.0);
+    }
+  }
+
+  /** RocksDB opens the table by its name. The same name in another file system then looks like a table that was deleted meanwhile. */
+  @Test
+  void aTableThatIsGoneAfterItsReadingGivesNoSample() throws RocksDBException {
+    try (BareDatabase bare = new BareDatabase(folder, CONFIG, false)) {
+      bare.put(Family.WRITE, 1, BYTES);
+      bare.parts.flush();
+      Path table = folder.resolve(bare.parts.catalogs.get(Family.WRITE).current().all().getFirst().name());
+      Path gone = FileSystems.getFileSystem(URI.create("jrt:/")).getPath(table.toString());
+
+      assertTrue(BlobSampler.of(table, bare.options.sampling(), new BlobFolder(folder)).bytes() > 0);
+      assertEquals("it was compacted meanwhile", assertThrows(RocksDBException.class,
+          () -> BlobSampler.of(gone, bare.options.sampling(), new BlobFolder(folder))).getMessage());
+    }
   }
 }

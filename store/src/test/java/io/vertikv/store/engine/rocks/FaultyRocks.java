@@ -24,6 +24,8 @@ final class FaultyRocks extends RocksDB {
   RocksDBException failure;
   Runnable onProperty = () -> {};
   int openIterators;
+  /** Iterators go past their bounds, which RocksDB does not rule out once the bounds have changed. */
+  boolean ignoresBounds;
   private final RocksDB real;
 
   FaultyRocks(RocksDB real) {
@@ -61,7 +63,7 @@ final class FaultyRocks extends RocksDB {
 
   @Override
   public RocksIterator newIterator(ColumnFamilyHandle family, ReadOptions options) {
-    RocksIterator sound = real.newIterator(family, options);
+    RocksIterator sound = ignoresBounds ? real.newIterator(family) : real.newIterator(family, options);
     openIterators++;
     return new RocksIterator(this, sound.getNativeHandle()) {
       @Override

@@ -13,8 +13,10 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.FamilyRange;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.engine.SortedRun;
 import io.vertikv.store.engine.TableFolder;
@@ -33,10 +35,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.EnvOptions;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Slice;
+import org.rocksdb.SstFileWriter;
 
 /** The engine's parts tell a failing disk from damage and from a refusal, and wait for RocksDB's own work. */
 class FaultyRocksTest {
@@ -188,5 +192,35 @@ class FaultyRocksTest {
     }
     assertEquals(0, gate.inside());
     assertEquals(0, db.openIterators);
+  }
+
+  @Test
+  void aCursorOnAPooledIteratorEndsWithItsRangeThoughRocksDbGoesOn() throws RocksDBException {
+    for (int row = 0; row < 3; row++) bare.put(Family.WRITE, row, 10);
+    db.ignoresBounds = true;
+    try (IteratorPool pool = new IteratorPool(db, bare.parts.families);
+        RocksReads reads = RocksReads.ofNewest(db, bare.parts.families, pool, Map.of());
+        EngineCursor rows = reads.cursor(Family.WRITE, range(1, 2), ReadTier.DISK, new Gate("the test"))) {
+      assertTrue(rows.seek(key(1)));
+      assertFalse(rows.next());
+      assertTrue(rows.seekBack(key(1)));
+      assertFalse(rows.previous());
+    }
+  }
+
+  @Test
+  void aTableOfASnapshotWithoutAnyRowIsRefused() throws RocksDBException {
+    Path table = folder.resolve("table");
+    try (EnvOptions files = new EnvOptions();
+        SstFileWriter writer = new SstFileWriter(files, bare.options.table(Family.WRITE))) {
+      writer.open(table.toString());
+      writer.delete(key(5));
+      writer.finish();
+    }
+
+    EngineFailure refusal = assertThrows(EngineFailure.class, () -> RocksTables
+        .requireInside(new FamilyRange(Family.WRITE, range(0, 1)), table, bare.options.table(Family.WRITE)));
+
+    assertEquals(EngineFailure.Kind.CORRUPTION, refusal.kind());
   }
 }

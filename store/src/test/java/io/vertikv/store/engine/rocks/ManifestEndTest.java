@@ -15,6 +15,7 @@ import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.ReadTier;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -197,5 +198,26 @@ class ManifestEndTest {
     try (RocksEngine engine = open()) {
       assertNotNull(engine.get(Family.WRITE, longKey(FLUSHES - 1), ReadTier.DISK));
     }
+  }
+
+  /** The edit that names the oldest log lies before the part that is read, and that part begins within a record. */
+  @Test
+  void onlyTheTornWriteOfAVeryLongManifestIsDropped() throws IOException {
+    try (RocksEngine engine = open()) {
+      engine.writeDurably(new EngineBatch().put(Family.META, key(1), key(1)));
+      engine.flush();
+    }
+    manifest = folder.resolve(Files.readString(folder.resolve("CURRENT")).strip());
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    out.writeBytes(Files.readAllBytes(manifest));
+    byte[] edit = Arrays.copyOf(edit(0x81), 10_000);
+    while (out.size() < 17 << 20) out.writeBytes(RocksManifest.framed(edit, out.size()));
+    int soundBytes = out.size();
+    out.writeBytes(new byte[2 * SECTOR]);
+    Files.write(manifest, out.toByteArray());
+
+    ManifestEnd.dropIfTorn(folder);
+
+    assertEquals(soundBytes, Files.size(manifest));
   }
 }

@@ -20,7 +20,7 @@ import org.rocksdb.Status.SubCode;
 class RocksHealthTest {
   private final List<EngineFailure> failures = new ArrayList<>();
   private final List<HealthListener.WriteStall> stalls = new ArrayList<>();
-  private Status refusal;
+  private RocksDBException refusal;
   private final RocksHealth health = new RocksHealth(new HealthListener() {
     @Override
     public void flushed() {}
@@ -31,7 +31,7 @@ class RocksHealthTest {
     @Override
     public void failed(EngineFailure failure) { failures.add(failure); }
   }, () -> {
-    if (refusal != null) throw new RocksDBException(refusal);
+    if (refusal != null) throw refusal;
   }, () -> {});
 
   private void look(long errors) {
@@ -41,7 +41,7 @@ class RocksHealthTest {
 
   @Test
   void anErrorAfterWhichNothingIsWrittenAnyMoreIsTold() {
-    refusal = new Status(Code.Corruption, SubCode.None, "bad block");
+    refusal = new RocksDBException(new Status(Code.Corruption, SubCode.None, "bad block"));
     look(0);
     assertEquals(List.of(), failures, "nobody asks while there is no error");
     look(1);
@@ -52,7 +52,7 @@ class RocksHealthTest {
 
   @Test
   void wantOfRoomIsNoFailureHoweverOftenItIsMet() {
-    refusal = new Status(Code.IOError, SubCode.NoSpace, "full");
+    refusal = new RocksDBException(new Status(Code.IOError, SubCode.NoSpace, "full"));
     for (int errors = 1; errors < 100; errors++) look(errors);
     refusal = null;
     for (int errors = 100; errors < 200; errors++) look(errors);
@@ -61,7 +61,7 @@ class RocksHealthTest {
 
   @Test
   void aProbeThatWouldHaveToWaitShowsNoFailure() {
-    refusal = new Status(Code.Incomplete, SubCode.None, "Write stall");
+    refusal = new RocksDBException(new Status(Code.Incomplete, SubCode.None, "Write stall"));
     look(1);
     assertEquals(List.of(), failures);
   }
@@ -93,5 +93,14 @@ class RocksHealthTest {
             bare.parts.look().stall());
       }
     }
+  }
+
+  @Test
+  void aRefusalWithoutAStatusIsAFailure() {
+    refusal = new RocksDBException("of the Java API");
+
+    look(1);
+
+    assertEquals(EngineFailure.Kind.OTHER, failures.getFirst().kind());
   }
 }

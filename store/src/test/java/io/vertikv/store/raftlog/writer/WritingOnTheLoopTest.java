@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.proof.doubles.log.SimLogDevice;
 import io.vertikv.store.group.HandLanes;
 import io.vertikv.store.group.HandLoop;
+import io.vertikv.store.raftlog.JointAppend;
 import io.vertikv.store.raftlog.LogOperation;
 import io.vertikv.store.raftlog.LogPoisoned;
 import io.vertikv.store.raftlog.Logs;
@@ -18,6 +19,7 @@ import io.vertikv.store.raftlog.WriteOutcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -219,5 +221,26 @@ class WritingOnTheLoopTest {
     loop.run();
     assertEquals(List.of(1L), acknowledged);
     assertEquals(0, writer.queueBytes());
+  }
+
+  /** The first part is all that one step takes from the queue, and it is held back, so that step has no batch. */
+  @Test
+  void aWriterThatClosesWaitsForTheQueuedPartOfAJointAppend() throws IOException {
+    writer = LogWriter.start(lanes, SegmentedLog.open(device, CONFIG),
+        new LogWriterConfig(SyncMode.ALWAYS, 1 << 20, 4096, 1), () -> 0, _ -> {}, Assertions::fail);
+    JointAppend joint = new JointAppend(2);
+    for (long group = 1; group <= 2; group++) {
+      writer.append(new LogOperation.Append(group, Optional.empty(), append(group, 1, 1, "x".repeat(4096)).entries(),
+          joint, false, false), loop, operation -> acknowledged.add(operation.group()));
+    }
+
+    writer.close();
+    lanes.run("log-writer");
+    assertEquals(Set.of(), Logs.reopened(device, CONFIG).recovery().groups());
+    lanes.run("log-writer");
+    loop.run();
+
+    assertEquals(List.of(1L, 2L), acknowledged);
+    assertEquals(Set.of(1L, 2L), Logs.reopened(device, CONFIG).recovery().groups());
   }
 }

@@ -39,6 +39,7 @@ import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.rpc.GroupMessage;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class MessageCodecTest {
@@ -243,5 +244,22 @@ class MessageCodecTest {
   void aMessageOfAnotherKindCarriesNoReplicatedIndex() {
     WakeUp message = new WakeUp(3, 4);
     assertEquals(bytes(new GroupMessage(1, 2, message)), bytes(new GroupMessage(1, 2, message, 9)));
+  }
+
+  @Test
+  void moreEntriesThanAReceiverTakesCannotBeSent() {
+    List<LogEntry> entries = LongStream.rangeClosed(1, EntriesCodec.ENTRIES_MAX + 1)
+        .mapToObj(index -> new LogEntry(index, 1, EntryKind.NO_OP, Payload.NONE)).toList();
+
+    assertThrows(IllegalArgumentException.class,
+        () -> bytes(new GroupMessage(1, 2, new AppendRequest(3, 4, LogMark.ZERO, entries, 0, 0))));
+  }
+
+  @Test
+  void aPartCannotReachOutOfItsFrame() {
+    WireReader frame = new WireReader().over(Unpooled.buffer().writeZero(10), 2, 6);
+
+    for (int count : List.of(-1, 5)) assertThrows(MalformedBytes.class, () -> frame.enter(count));
+    assertEquals(4, frame.remaining());
   }
 }

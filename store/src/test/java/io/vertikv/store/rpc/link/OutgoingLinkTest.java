@@ -249,4 +249,36 @@ class OutgoingLinkTest {
     assertEquals(List.of("LOST"), outcome.ends);
     assertEquals(List.of(2L), box.gone);
   }
+
+  @Test
+  void aTransportThatIsStoppedAtTheLossOfARequestTellsNothingMoreAndStopsItsTimer() {
+    welcomed(1, PEER, NEWEST);
+    transport.request(2, new byte[]{1}, Transport.NO_DEADLINE, new Transport.ReplyTarget() {
+      @Override
+      public void answered(byte[] payload) { throw new AssertionError("the peer is silent"); }
+
+      @Override
+      public void failed(Transport.RequestFailure failure) { transport.stop(); }
+    });
+    onLoop(transport::flush);
+
+    time.run(5000);
+
+    assertEquals(List.of(), box.gone);
+    assertEquals(1, attempts.size());
+    assertTrue(transport.isLateWithHeartbeats());
+  }
+
+  @Test
+  void anAcceptedConnectionThatIsOverIsNotClosedAgain() {
+    Connection accepted = new Connection();
+    IncomingLink link = (IncomingLink) transport.accept(accepted);
+    link.closed("reset");
+
+    link.flush();
+    link.end();
+
+    assertFalse(accepted.closed);
+    assertEquals("", accepted.sent.toString());
+  }
 }

@@ -3,6 +3,7 @@ package io.vertikv.store.rpc.link;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
@@ -169,5 +170,10 @@ class PeerAuthenticationTest {
     send(end, FrameKind.REFUSED, out -> out.writeInt(1).writeByte('!'));
     assertEquals(List.of(FrameKind.WELCOME), kinds(end));
     assertTrue(end.isClosed());
+  }
+
+  @Test
+  void aNodeTakesNoMoreSecretsThanAPeerWouldAcceptProofs() {
+    assertThrows(IllegalArgumentException.class, () -> ClusterSecret.of("shop", List.of("a", "b", "c"), false));
   }
 }

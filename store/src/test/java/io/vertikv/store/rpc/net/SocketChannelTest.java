@@ -27,6 +27,7 @@ import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
@@ -101,8 +102,7 @@ class SocketChannelTest implements LinkConnection.Events {
     EmbeddedChannel socket = new EmbeddedChannel(accepted);
     ChannelHandlerContext context = socket.pipeline().context(accepted);
     socket.pipeline().addLast(SocketDialer.VERTX_HANDLER, new ChannelInboundHandlerAdapter());
-    accepted.channelRead(context,
-        Unpooled.buffer().writeInt(0).writeByte(FrameKind.HELLO.number()).writeZero(HandshakeCodec.HELLO_BYTES));
+    accepted.channelRead(context, greeting());
     socket.runPendingTasks();
     assertTrue(other.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly(10, TimeUnit.SECONDS));
     accepted.channelRead(context, Unpooled.buffer().writeByte(1));
@@ -124,6 +124,42 @@ class SocketChannelTest implements LinkConnection.Events {
       assertTrue(socket.closeFuture().awaitUninterruptibly(10, TimeUnit.SECONDS));
     } finally {
       assertTrue(loops.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly(10, TimeUnit.SECONDS));
+    }
+  }
+
+  private static ByteBuf greeting() {
+    return Unpooled.buffer().writeInt(0).writeByte(FrameKind.HELLO.number()).writeZero(HandshakeCodec.HELLO_BYTES);
+  }
+
+  @Test
+  void aSocketThatArrivesAtItsLoopWithoutAConnectionGetsNoOwner() throws InterruptedException {
+    EventLoopGroup loops = new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
+    try {
+      EventLoop accepting = loops.next();
+      EventLoop other = loops.next();
+      List<LinkConnection> owned = new ArrayList<>();
+      SocketChannel accepted = new SocketChannel("the test", _ -> this,
+          (int _) -> new SocketChannel.Destination(other, arrived -> {
+            owned.add(arrived);
+            return this;
+          }));
+      CountDownLatch registrations = new CountDownLatch(2);
+      NioSocketChannel socket = new NioSocketChannel();
+      socket.pipeline().addLast(new ChannelInboundHandlerAdapter() {
+        @Override
+        public void channelRegistered(ChannelHandlerContext context) { registrations.countDown(); }
+      }, accepted).addLast(SocketDialer.VERTX_HANDLER, new ChannelInboundHandlerAdapter());
+      assertTrue(accepting.register(socket).await(10, TimeUnit.SECONDS));
+
+      socket.pipeline().fireChannelRead(greeting());
+
+      assertTrue(registrations.await(10, TimeUnit.SECONDS));
+      // The first loop may add its listener after the arrival, and the other loop then runs it.
+      for (EventLoop each : List.of(accepting, other)) assertTrue(each.submit(() -> {}).await(10, TimeUnit.SECONDS));
+      assertEquals(List.of("moved to another loop"), ends);
+      assertEquals(List.of(), owned);
+    } finally {
+      assertTrue(loops.shutdownGracefully(0, 10, TimeUnit.SECONDS).await(10, TimeUnit.SECONDS));
     }
   }
 }
