@@ -281,10 +281,11 @@ final class Leader implements Role {
     return true;
   }
 
+  /** A joint membership is never idle: its commit appends the entry that ends it. */
   private boolean isIdle() {
     long last = log.lastIndex();
     boolean idle = transfer == null && reads.isEmpty() && log.commitIndex() == last && log.isSettled()
-        && !replica.membership().isJoint() && isQuorumPresent();
+        && isQuorumPresent();
     for (int row = 0; row < table.size() && idle; row++) {
       Progress progress = table.at(row);
       idle = progress.isAbsent() || progress.state() == ProgressState.REPLICATING && progress.matched() == last
@@ -424,6 +425,7 @@ final class Leader implements Role {
     return index;
   }
 
+  /** The quorum changes only with the table, so each of its other voters has a row. */
   private void reconfigure() {
     quorum = replica.membership().quorum();
     table.reconfigure(replica.membership().peers(), log.lastIndex() + 1);
@@ -433,18 +435,13 @@ final class Leader implements Role {
 
   private long matchedBy(long peer) {
     if (peer == replica.self) return replica.safety.ownMatched(log.lastIndex(), log.stableIndex());
-    Progress progress = table.of(peer);
-    return progress == null ? 0 : progress.matched();
+    return table.of(peer).matched();
   }
 
-  private long activityOf(long peer) {
-    if (peer == replica.self) return 1;
-    Progress progress = table.of(peer);
-    return progress != null && progress.isActive() ? 1 : 0;
-  }
+  private long activityOf(long peer) { return peer == replica.self || table.of(peer).isActive() ? 1 : 0; }
 
   private long presenceOf(long peer) {
-    return peer == replica.self || table.of(peer) != null && !table.of(peer).isAbsent() ? 1 : 0;
+    return peer == replica.self || !table.of(peer).isAbsent() ? 1 : 0;
   }
 
   private void advanceCommit() {

@@ -1,7 +1,6 @@
 package io.vertikv.raft;
 
 import io.vertikv.raft.message.ReadIndexReply;
-import io.vertikv.raft.progress.Progress;
 import io.vertikv.raft.progress.ProgressTable;
 import io.vertikv.raft.quorum.AckedIndex;
 import io.vertikv.raft.quorum.JointQuorum;
@@ -31,11 +30,7 @@ final class LeaderReads {
 
   LeaderReads(Replica replica, ProgressTable table) {
     this.replica = replica;
-    acked = peer -> {
-      if (peer == replica.self) return Long.MAX_VALUE;
-      Progress progress = table.of(peer);
-      return progress == null ? 0 : progress.ackedRound();
-    };
+    acked = peer -> peer == replica.self ? Long.MAX_VALUE : table.of(peer).ackedRound();
   }
 
   /** The round that heartbeats carry. */

@@ -37,11 +37,7 @@ final class Lease {
   Lease(Replica replica, ProgressTable table) {
     this.replica = replica;
     this.table = table;
-    sentTimes = peer -> {
-      if (peer == replica.self) return replica.clock.now();
-      Progress progress = table.of(peer);
-      return progress == null ? Progress.NEVER : progress.ackedSentNanos();
-    };
+    sentTimes = peer -> peer == replica.self ? replica.clock.now() : table.of(peer).ackedSentNanos();
   }
 
   /** The lease is off until this entry is committed. */

@@ -257,7 +257,7 @@ public final class RaftNode {
   public void onSnapshotRestored(SnapshotMark snapshot) {
     Invariant.check(snapshot.equals(replica.restoring()), "a snapshot was restored without a request");
     replica.restored(snapshot);
-    if (replica.leader() == 0 || replica.leader() == replica.self) return;
+    if (replica.leader() == 0) return;
     long matched = snapshot.last().index();
     replica.outbox.send(replica.leader(),
         new AppendAccepted(replica.self, replica.ballot.term(), matched, Progress.NEVER));

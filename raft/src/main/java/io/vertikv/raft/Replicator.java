@@ -56,8 +56,8 @@ final class Replicator {
     };
   }
 
+  /** The term before the next entry is known for a nudge too: it follows what was sent, and a leader forgets no terms while it leads. */
   private boolean sendEmpty(long peer, Progress progress) {
-    if (replica.log.term(progress.next() - 1) < 0) return needSnapshot(peer, progress);
     return send(peer, progress, List.of());
   }
 

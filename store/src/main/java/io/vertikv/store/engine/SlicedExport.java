@@ -39,7 +39,7 @@ public final class SlicedExport implements TableExport {
   private String name;
   private long tableBytes;
   private long tableEntries;
-  /** Of the range that is being copied; null before its first entry. */
+  /** Of the range that is being copied; its start before its first entry. */
   private byte[] lastKey;
 
   /** @param tableBytesMax keys and values of one file, before compression, but for its last entry */
@@ -65,8 +65,7 @@ public final class SlicedExport implements TableExport {
   public Optional<FamilyRange> ahead() {
     if (cursor == null) return nextRange == ranges.size() ? Optional.empty() : Optional.of(ranges.get(nextRange));
     FamilyRange part = ranges.get(nextRange - 1);
-    return Optional
-        .of(lastKey == null ? part : new FamilyRange(part.family(), new KeyRange(lastKey, part.range().end())));
+    return Optional.of(new FamilyRange(part.family(), new KeyRange(lastKey, part.range().end())));
   }
 
   @Override
@@ -83,7 +82,9 @@ public final class SlicedExport implements TableExport {
 
   private boolean openNextRange() {
     if (nextRange == ranges.size()) return false;
-    cursor = cursors.apply(ranges.get(nextRange++));
+    FamilyRange part = ranges.get(nextRange++);
+    lastKey = part.range().start();
+    cursor = cursors.apply(part);
     return true;
   }
 
@@ -102,7 +103,6 @@ public final class SlicedExport implements TableExport {
   private void endRange() {
     cursor.close();
     cursor = null;
-    lastKey = null;
     if (writer != null) finishTable();
   }
 

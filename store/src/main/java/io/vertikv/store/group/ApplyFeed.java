@@ -196,8 +196,7 @@ final class ApplyFeed {
 
   /** {@link GroupLog#NO_TERM}: the entry is not committed. */
   private long committedTerm(long index) {
-    if (index > committed) return GroupLog.NO_TERM;
-    return index >= held.firstIndex() && index <= held.lastIndex() ? held.at(index).term() : log.log().term(index);
+    return index > committed ? GroupLog.NO_TERM : held.termOr(log.log(), index);
   }
 
   /** Returns what to apply for a provisional entry; null: it has no verdict yet. */

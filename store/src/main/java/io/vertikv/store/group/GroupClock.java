@@ -64,6 +64,6 @@ public final class GroupClock {
       if (next.wantsTicks() && !stopped) awake.add(next);
       else awake.remove(next);
     }
-    timer = awake.isEmpty() || stopped ? null : loop.schedule(tickMillis, this::turn);
+    timer = awake.isEmpty() ? null : loop.schedule(tickMillis, this::turn);
   }
 }

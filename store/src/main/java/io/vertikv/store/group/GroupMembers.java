@@ -160,8 +160,7 @@ public final class GroupMembers {
   }
 
   private boolean active(long peer) {
-    for (RaftStatus.PeerStatus each : group.status().peers()) if (each.peer() == peer) return each.active();
-    return false;
+    return group.status().peers().stream().anyMatch(each -> each.peer() == peer && each.active());
   }
 
   /** 0: none. */

@@ -2,6 +2,7 @@ package io.vertikv.store.group;
 
 import io.vertikv.raft.invariant.Invariant;
 import io.vertikv.raft.log.LogEntry;
+import io.vertikv.store.raftlog.GroupLog;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,6 +30,11 @@ final class HeldEntries {
   long sizeBytes() { return bytes; }
 
   LogEntry at(long index) { return ring[slot(index)]; }
+
+  /** The term of the entry that is held at the index, or else of the log's. */
+  long termOr(GroupLog log, long index) {
+    return index >= firstIndex() && index <= lastIndex() ? at(index).term() : log.term(index);
+  }
 
   void add(LogEntry entry) {
     if (count == 0) first = entry.index();

@@ -98,7 +98,7 @@ public final class NewPeers implements RequestDispatcher.RequestHandler {
   }
 
   private boolean mayLack(RaftGroup group, RaftStatus.PeerStatus peer) {
-    return peer.peer() != group.peer() && peer.matched() == 0 && peer.state() != ProgressState.SNAPSHOTTING
+    return peer.matched() == 0 && peer.state() != ProgressState.SNAPSHOTTING
         && group.peers().hasJoined(peer.peer());
   }
 

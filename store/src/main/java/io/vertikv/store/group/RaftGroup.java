@@ -396,10 +396,10 @@ public final class RaftGroup implements AckTarget {
 
   /**
    * Keeps the end of the log for a provisional entry, until {@link #releaseLog} or the end of the term. False: the entry might not be committed soon, or
-   * the node might append an entry by itself, as it does to leave a joint membership or to give up a transfer.
+   * the node might append an entry by itself, as it does to leave a joint membership or to give up a transfer, during which it has no lease.
    */
   public boolean reserveLog() {
-    return leaseValid() && !node.isTransferring() && !node.membership().isJoint()
+    return leaseValid() && !node.membership().isJoint()
         && peers.isCommitted(node.membership()) && !diskFull() && reservation.reserve();
   }
 
@@ -618,7 +618,7 @@ public final class RaftGroup implements AckTarget {
 
   /** The term of an entry of this replica's log, durable or not; {@link GroupLog#NO_TERM}: it holds none there. */
   public long logTerm(long index) {
-    return index >= held.firstIndex() && index <= held.lastIndex() ? held.at(index).term() : log.term(index);
+    return held.termOr(log, index);
   }
 
   public PeerAddresses addresses() { return peers.addresses(); }
@@ -866,7 +866,7 @@ public final class RaftGroup implements AckTarget {
       case LogOperation.Reset reset -> restored(restore.end());
       // One that the log had refused at first may have been all that a snapshot was waiting for.
       case LogOperation.Truncate _, LogOperation.Compact _ -> restore.advance();
-      case LogOperation.Remove remove -> {}
+      case LogOperation.Remove remove -> throw new IllegalStateException("a group does not ask for " + remove);
     }
     if (retired) stillIfSettled();
   }

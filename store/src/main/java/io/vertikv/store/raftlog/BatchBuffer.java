@@ -42,7 +42,6 @@ final class BatchBuffer {
   void align() throws IOException { put(ZEROS, 0, (int) (RecordKind.align(position()) - position())); }
 
   void flush() throws IOException {
-    if (buffer.position() == 0) return;
     long from = start;
     start += buffer.position();
     buffer.flip();

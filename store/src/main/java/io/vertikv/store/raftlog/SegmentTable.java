@@ -39,7 +39,7 @@ final class SegmentTable {
   Segment at(long place) {
     Segment[] all = segments;
     long slot = Segment.sequenceOf(place) - all[0].sequence;
-    return slot < 0 || slot >= all.length ? null : all[(int) slot];
+    return slot < 0 ? null : all[(int) slot];
   }
 
   void retain(long place, long bytes) {

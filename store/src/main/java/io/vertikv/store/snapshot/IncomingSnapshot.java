@@ -86,7 +86,7 @@ final class IncomingSnapshot {
       reply.accept(new SnapshotAnswer.Unknown());
       return;
     }
-    if (dropped || working && state != State.RESTORING) {
+    if (dropped || working && state == State.TAKING) {
       reply.accept(new SnapshotAnswer.Busy());
       return;
     }
@@ -131,7 +131,7 @@ final class IncomingSnapshot {
 
   /** Forgets it, at once or when the worker lets go of it. */
   void drop() {
-    if (dropped || state == State.RESTORING || state == State.GONE) return;
+    if (dropped || state == State.RESTORING) return;
     dropped = true;
     if (!working) delete();
   }
@@ -277,7 +277,7 @@ final class IncomingSnapshot {
     owner.place.loop().schedule(owner.config.idleMillis(), () -> {
       if (state == State.GONE) return;
       if (!working && owner.nowNanos() - heardNanos >= owner.idleNanos()) drop();
-      if (state != State.GONE) watch();
+      watch();
     });
   }
 }

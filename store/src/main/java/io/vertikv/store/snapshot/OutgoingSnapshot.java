@@ -81,9 +81,9 @@ final class OutgoingSnapshot implements SnapshotSender.Handle {
 
   @Override
   public void cancel() {
-    if (outcome != null) return;
+    boolean abandons = offered && outcome == null;
     end(new SendOutcome.Cancelled());
-    if (!offered) return;
+    if (!abandons) return;
     byte[] abandon = SnapshotWire.encode(new SnapshotRequest.Abandon(transfer));
     // The receiver forgets an abandoned transfer in time, told or not.
     requests().queue(task.toStore(), abandon, StoreRequests.AS_BYTES).start(_ -> {}, _ -> {});

@@ -1,5 +1,6 @@
 package io.vertikv.store.snapshot;
 
+import io.vertikv.raft.invariant.Invariant;
 import io.vertikv.store.bytes.Crc;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.Engine;
@@ -176,7 +177,9 @@ public final class SnapshotReceiver {
   }
 
   void gone(IncomingSnapshot receiving) {
-    if (byRegion.remove(receiving.transfer().snapshot().region(), receiving)) budget.releaseReceive();
+    long region = receiving.transfer().snapshot().region();
+    Invariant.check(byRegion.remove(region, receiving), "a snapshot of region %s has ended twice", region);
+    budget.releaseReceive();
   }
 
   long nowNanos() { return place.loop().nanoTime(); }

@@ -233,7 +233,7 @@ final class IncomingLink implements LinkConnection.Events, FrameReader.Sink {
       owner.deliver(store, delivery);
       taken(delivery.bytes);
     });
-    if (handed <= config.limits().handedBytesMax() || paused || over) return;
+    if (handed <= config.limits().handedBytesMax() || paused) return;
     paused = true;
     counters.readingPaused.increment();
     connection.reading(false);

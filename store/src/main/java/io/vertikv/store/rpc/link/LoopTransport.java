@@ -268,7 +268,6 @@ public final class LoopTransport implements Transport {
   }
 
   void connected(long store) {
-    if (stopped) return;
     mailbox.connected(store);
     flush();
   }

@@ -125,7 +125,7 @@ final class OutgoingLink {
   }
 
   void stop() {
-    if (state == State.WAITING && redial != null) redial.cancel();
+    if (state == State.WAITING) redial.cancel();
     Attempt last = attempt;
     attempt = null;
     state = State.STOPPED;
@@ -215,7 +215,7 @@ final class OutgoingLink {
       LOG.warn("{} store {} at {}: {}", wasOpen ? "lost" : "cannot reach", store, address, reason);
     }
     lastComplaint = reason;
-    if (ended != null) ended.close();
+    ended.close();
     if (!wasOpen) return;
     counters.linksBroken.increment();
     requests.failAll();
