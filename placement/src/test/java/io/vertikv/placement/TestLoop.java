@@ -43,6 +43,8 @@ public final class TestLoop implements Loop {
         .orElse(null);
   }
 
+  public int tasks() { return tasks.size(); }
+
   public int timers() { return timers.size(); }
 
   @Override

@@ -308,4 +308,15 @@ class ClusterStateTest {
     assertEquals(other,
         full.apply(new ClusterCommand.PutStore(1, other, StoreLabels.NONE)).state().stores().get(1L).addresses());
   }
+
+  @Test
+  void settingsDifferByTheirVersionValuesLevelsAndPausedSchedulers() {
+    PlacementConfig config = new PlacementConfig(1, Map.of(), List.of("zone"), Set.of());
+    assertEquals(config, new PlacementConfig(1, Map.of(), List.of("zone"), Set.of()));
+    assertNotEquals(config, new PlacementConfig(1, Map.of(PlacementSetting.REPLICAS, 5L), List.of("zone"), Set.of()));
+    for (Object other : List.of(new PlacementConfig(2, Map.of(), List.of("zone"), Set.of()), config.set()))
+      assertNotEquals(config, other);
+    assertNotEquals(config, new PlacementConfig(1, Map.of(), List.of("rack"), Set.of()));
+    assertNotEquals(config, new PlacementConfig(1, Map.of(), List.of("zone"), Set.of(SchedulerName.MERGE)));
+  }
 }

@@ -35,6 +35,8 @@ import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.placement.report.StoreReport;
 import io.vertikv.placement.report.Traffic;
+import io.vertikv.placement.rule.Demand;
+import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.placement.topology.RegionSlots;
@@ -486,5 +488,61 @@ class PlacementDriverTest {
     cluster.report(1, new RegionEpoch(1, 3), 101, PeerHealth.GOOD, voter(101, 1));
     cluster.forget(4);
     assertEquals(List.of(), affected.next(10, cluster.view()));
+  }
+
+  @Test
+  void aLeavingStoreStaysWhileARangeIsUnreportedThatItMayHold() {
+    stores(4);
+    driver.heard(region(1, "", "m", 1, voter(11, 1), voter(12, 2), voter(13, 3)), now);
+    tick(1_000);
+    apply(new ClusterCommand.ChangeLife(4, StoreLife.REMOVING));
+    tick(PlacementSetting.COLLECT_MILLIS_MAX.standard());
+    ClusterCommand removal = new ClusterCommand.ChangeLife(4, StoreLife.REMOVED);
+    hear(4, 0);
+    assertFalse(driver.overview(now).collecting());
+    assertFalse(driver.tick(_ -> false, now).commands().contains(removal));
+    driver.heard(region(2, "m", "", 1, voter(21, 1), voter(22, 2), voter(23, 3)), now);
+    assertTrue(driver.tick(_ -> false, now).commands().contains(removal));
+  }
+
+  @Test
+  void aDrainedStoreDoesNotSucceedALeaderThatIsRemoved() {
+    stores(3);
+    apply(new ClusterCommand.DrainStore(2, true));
+    driver.heard(region(1, "", "", 1, voter(11, 1), voter(12, 2), voter(13, 3)), now);
+    AddOutcome removal = driver.submit(1, new OperatorGoal.RemoveReplica(1), "by hand", now);
+    assertEquals(List.of(new Step.TransferLeader(13), new Step.RemovePeer(11)),
+        assertInstanceOf(AddOutcome.Added.class, removal).operator().steps());
+  }
+
+  @Test
+  void aRegionWhoseSplitCannotStartIsShownToTheNextCheck() {
+    stores(3);
+    apply(new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, true));
+    apply(new ClusterCommand.PutRule(
+        new PlacementRule("r", Bytes.utf8("m"), Bytes.EMPTY, 1, List.of(Demand.voters(3, List.of())))));
+    driver.heard(region(1, "", "", 1, voter(11, 1), voter(12, 2), voter(13, 3)), now);
+    driver.idsReserved(9_001, 1);
+    assertEquals(List.of(), driver.tick(_ -> false, now).orders());
+    assertTrue(scheduler(SchedulerName.SPLIT).reasons().containsKey(Reason.NO_IDS));
+    assertTrue(scheduler(SchedulerName.MERGE).reasons().containsKey(Reason.NOT_MERGEABLE));
+  }
+
+  @Test
+  void regionsThatMayMergeFromTheSameMomentAreAssessedInSteps() {
+    SmallCluster cluster = new SmallCluster(1);
+    cluster.set(PlacementSetting.REPLICAS, 1);
+    cluster.apply(new ClusterCommand.SwitchScheduler(SchedulerName.MERGE, true));
+    RegionCensus census = new RegionCensus(cluster.view(), new RollCalls());
+    List<RegionEntry> regions = IntStream.rangeClosed(0, RegionCensus.STEP_MAX)
+        .mapToObj(i -> cluster.admit(region(i + 1, "k" + (10_000 + i), "k" + (10_001 + i), 1, voter(i + 1, 1))))
+        .toList();
+    regions.forEach(census::assess);
+    cluster.pass(PlacementSetting.MERGE_AFTER_MILLIS.standard());
+    List<Long> found = new ArrayList<>();
+    census.advance(cluster.view(), found::add);
+    assertEquals(RegionCensus.STEP_MAX, found.size());
+    census.advance(cluster.view(), found::add);
+    assertEquals(regions.stream().map(RegionEntry::id).toList(), found);
   }
 }

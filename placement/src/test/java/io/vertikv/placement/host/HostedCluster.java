@@ -197,6 +197,8 @@ final class HostedCluster {
     long regionsReported;
     /** While true, reports of regions arrive, but their answers do not. */
     boolean losesAnswers;
+    /** While true, it refuses the requests of other stores, as a program does that cannot read them. */
+    boolean refusesAll;
 
     Node(int store) {
       this.store = store;
@@ -345,7 +347,8 @@ final class HostedCluster {
     public void request(long to, byte[] payload, long deadlineNanos, ReplyTarget reply) {
       wire.add(() -> {
         Node there = node((int) to);
-        if (there.up && up) there.handler.asked(store, payload, answer -> wire.add(() -> reply.answered(answer)));
+        if (there.refusesAll) reply.answered(PlacementWire.encode(new PlacementAnswer.Refused("unreadable")));
+        else if (there.up && up) there.handler.asked(store, payload, answer -> wire.add(() -> reply.answered(answer)));
         else reply.failed(RequestFailure.NOT_SENT);
       });
     }

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.SmallCluster;
 import io.vertikv.placement.cluster.ClusterCommand;
+import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.placement.cluster.CommandOutcome;
 import io.vertikv.placement.cluster.CommandResult;
 import io.vertikv.placement.cluster.PlacementSetting;
 import io.vertikv.placement.cluster.RuleReview;
 import io.vertikv.placement.cluster.SchedulerName;
+import io.vertikv.placement.cluster.StoreAddresses;
 import io.vertikv.placement.cluster.StoreLife;
 import io.vertikv.placement.cluster.Versions;
 import io.vertikv.placement.driver.SchedulerStatus;
@@ -22,8 +24,10 @@ import io.vertikv.placement.report.LoadBucket;
 import io.vertikv.placement.rule.PlacementRule;
 import io.vertikv.placement.rule.StoreLabels;
 import io.vertikv.placement.topology.RegionEntry;
+import io.vertikv.placement.topology.RegionSlots;
 import io.vertikv.placement.topology.StoreState;
 import io.vertikv.store.bytes.Bytes;
+import io.vertikv.store.group.Succession;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
@@ -32,9 +36,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlacementHostTest {
   private static final int DOWN_AFTER_SECONDS = (int) (PlacementSetting.DOWN_AFTER_MILLIS.standard() / 1000);
@@ -435,5 +443,48 @@ class PlacementHostTest {
     upgraded.apply(new ClusterCommand.RaiseVersion(Versions.MERGES, new TreeSet<>(Set.of(1L))));
     host.recorded(upgraded.state);
     assertTrue(host.canMerge());
+  }
+
+  @Test
+  void aRegistrationThatMeetsTheEndOfTheTermIsSentElsewhere() {
+    HostedCluster cluster = new HostedCluster(3);
+    cluster.seconds(5);
+    cluster.node(1).replica.stepDown();
+    assertTrue(cluster.node(1).host.leads(), "the host hears of it a turn later");
+    ClusterCommand.PutStore store = new ClusterCommand.PutStore(4, new StoreAddresses("host4:1", "", ""),
+        StoreLabels.NONE);
+    assertEquals(new PlacementAnswer.Elsewhere(0),
+        answerOf(cluster.node(1), PlacementWire.encode(new PlacementRequest.RegisterNamed(store, "d", 0))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"granted, 1", "refused, 2", "granted in an earlier term, 2"})
+  void idsAreReservedAgainUnlessTheLeaderOfThisTermHasGotThem(String outcome, int reservations) {
+    HostedCluster.Node node = new HostedCluster(1).node(1);
+    List<Consumer<CommandOutcome>> proposed = new ArrayList<>();
+    PlacementHost host = new PlacementHost(node.loop, (_, done) -> proposed.add(done), node, node.version,
+        RegionSlots.NONE, new Succession(0), new SplittableRandom(1));
+    host.leads(1, ClusterState.EMPTY);
+    host.everySecond(_ -> {});
+    if (outcome.endsWith("term")) host.leads(2, ClusterState.EMPTY);
+    proposed.getFirst().accept(new CommandOutcome.Decided(
+        outcome.equals("refused") ? new CommandResult.Refused("no") : new CommandResult.Ids(5_000, 4_096)));
+    node.loop.pass(PlacementSetting.RESEND_MILLIS.standard());
+    host.everySecond(_ -> {});
+    assertEquals(reservations, proposed.size());
+  }
+
+  @Test
+  void afterARefusedReportOfRegionsTheStoreReportsItselfBeforeThemAgain() {
+    HostedCluster cluster = new HostedCluster(3);
+    cluster.seconds(5);
+    StoreReporter reporter = cluster.node(2).reporter;
+    cluster.node(1).refusesAll = true;
+    reporter.send(new PlacementRequest.OfRegions(List.of()), _ -> {});
+    cluster.seconds(1);
+    assertEquals(0, reporter.heardByTerm());
+    cluster.node(1).refusesAll = false;
+    cluster.seconds(1);
+    assertTrue(reporter.heardByTerm() > 0);
   }
 }

@@ -1,6 +1,7 @@
 package io.vertikv.placement.lease;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.store.bytes.Bytes;
 import java.util.ArrayList;
@@ -23,5 +24,15 @@ class LeaseLogTest {
     leases.applied(NEXT, true);
     leases.answerApplied();
     assertEquals(List.of(false, true), outcomes);
+  }
+
+  @Test
+  void aSecondChangeCannotDisplaceTheOneUnderWay() {
+    logTakes = true;
+    leases.replace(NEXT, outcomes::add);
+    assertThrows(IllegalStateException.class, () -> leases.replace(StoredLeases.NONE, outcomes::add));
+    leases.applied(NEXT, true);
+    leases.answerApplied();
+    assertEquals(List.of(true), outcomes);
   }
 }

@@ -31,6 +31,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.region.RegionEpoch;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -564,5 +565,49 @@ class OperatorTableTest {
     assertEquals(Reason.ADDING_LIMIT, operators.takesNone(cluster.stores.get(7), cluster.state.config(), cluster.now));
     assertEquals(PlacementSetting.STORE_ADDING_MAX.standard(),
         operators.tick(cluster.state.config(), cluster.now).size());
+  }
+
+  @Test
+  void aMergeFailsIfAnotherRegionThanItsTargetTakesTheRange() {
+    cluster.region(1, 1, 2, 3);
+    cluster.region(2, 1, 2, 3);
+    Operator merge = added(OperatorKind.MERGE, new OperatorGoal.MergeInto(2));
+    operators.gone(2, cluster.region(3, 1, 2, 3), cluster.now);
+    assertEquals(OperatorStatus.REGION_GONE, merge.status());
+    nothingIsUnderWay();
+  }
+
+  private OperatorStatus afterTimeout(OperatorKind kind, OperatorGoal wish) {
+    Operator operator = added(kind, wish);
+    cluster.pass(PlacementSetting.RESEND_MILLIS.standard());
+    operators.tick(cluster.state.config(), cluster.now);
+    cluster.pass(PlacementSetting.QUICK_STEP_MILLIS_MAX.standard());
+    operators.tick(cluster.state.config(), cluster.now);
+    return operator.status();
+  }
+
+  @Test
+  void onlyAnEvictionWhoseTransferHasFailedCountsAgainstItsSuccessor() {
+    cluster.region(1, 1, 2, 3);
+    assertEquals(OperatorStatus.TIMED_OUT, afterTimeout(OperatorKind.EVICT, new OperatorGoal.RemoveReplica(2)));
+    assertEquals(OperatorStatus.TIMED_OUT, afterTimeout(OperatorKind.LEADER, new OperatorGoal.MoveLeader(2)));
+    added(OperatorKind.EVICT, new OperatorGoal.MoveLeader(2));
+    operators.cancel(1, cluster.now);
+    assertEquals(OperatorStatus.TARGET_LOST, afterTimeout(OperatorKind.EVICT, new OperatorGoal.MoveLeader(3)));
+    assertEquals(Map.of(3L, 1), operators.failedEvictions(1));
+  }
+
+  @Test
+  void aReplicaThatIsGoneIsNotSubtractedFromItsStoreAgain() {
+    RegionEntry region = cluster.region(1, 1, 2, 3);
+    Operator removal = added(OperatorKind.REPLICA, new OperatorGoal.RemoveReplica(3));
+    assertEquals(List.of(new Influence(3, 0, -1, 0)), removal.influences(region));
+    assertEquals(List.of(), removal.influences(now(2, 101, GOOD, voter(101, 1), voter(102, 2))));
+  }
+
+  @Test
+  void eachHalfOfAMergeNamesTheOtherRegion() {
+    assertEquals("merge into region 1", new Step.MergeInto(1).text());
+    assertEquals("accept the merge of region 2", new Step.AcceptMerge(2).text());
   }
 }

@@ -338,4 +338,31 @@ class ObstacleSurveyTest {
     if (returns) cluster.region(9, 1, 2, 4);
     assertTrue(texts().getFirst().endsWith("store 4 has too little free disk space."), texts().toString());
   }
+
+  @Test
+  void additionsThatKeepTimingOutAreNamedAsMissingReplicas() {
+    start(3);
+    cluster.set(PlacementSetting.MOVE_STEP_MILLIS_MAX, PlacementSetting.QUICK_STEP_MILLIS_MAX.standard());
+    cluster.region(1, 1, 2);
+    assertEquals(List.of(
+        "Placement cannot add missing replicas (region 1): its operators for store 3 do not succeed (timed-out)."),
+        afterTwoTimeouts(OperatorKind.REPLICA, new OperatorGoal.AddReplica(3, true)));
+  }
+
+  @Test
+  void aJointPhaseWhoseLeaderStaysNeedsNoSuccessor() {
+    start(3);
+    drain(2, 3);
+    assertNamed(cluster.report(1, LATER, 101, PeerHealth.GOOD, voter(101, 1), voter(102, 2),
+        new RegionPeer(103, 3, PeerRole.INCOMING)));
+  }
+
+  @Test
+  void aSurplusReplicaThatLeadsMayHandOverToAVoterThatItsRuleDoesNotLetLead() {
+    start(4);
+    leadOnlyOn(2);
+    drain(2);
+    cluster.apply(new ClusterCommand.ChangeLife(1, StoreLife.REMOVING));
+    assertNamed(cluster.region(1, 1, 2, 3, 4));
+  }
 }

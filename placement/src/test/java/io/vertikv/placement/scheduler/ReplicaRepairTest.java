@@ -330,4 +330,16 @@ class ReplicaRepairTest {
     nothing(Reason.NOTHING_TO_DO,
         cluster.report(1, LATER, 101, new PeerHealth(List.of(), List.of(103L)), peers(region)));
   }
+
+  @Test
+  void noHealthyReplicaIsRemovedWhileTheLeaderReportsABrokenOne() {
+    RegionPeer[] four = {voter(101, 1), voter(102, 2), voter(103, 3), voter(104, 4)};
+    nothing(Reason.REGION_UNHEALTHY, cluster.report(1, LATER, 101, new PeerHealth(List.of(105L), List.of()), four));
+  }
+
+  @Test
+  void aJointPhaseThatOnlyDemotesIsEnded() {
+    assertEquals(new OperatorGoal.FinishJoint(), wish(cluster.report(1, LATER, 101, PeerHealth.GOOD, voter(101, 1),
+        voter(102, 2), new RegionPeer(103, 3, PeerRole.DEMOTING))));
+  }
 }

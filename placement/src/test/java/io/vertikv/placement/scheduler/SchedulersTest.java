@@ -310,6 +310,15 @@ class SchedulersTest {
   }
 
   @Test
+  void aRegionOfOneKeyIsSplitWhereARuleBegins() {
+    RegionEntry region = cluster.report(1, RegionEpoch.FIRST, 101, PeerHealth.GOOD, new RegionSize(GIB, 1, true),
+        SmallCluster.voter(101, 1));
+    cluster.apply(new ClusterCommand.PutRule(
+        new PlacementRule("r", Bytes.utf8("bm"), Bytes.EMPTY, 1, List.of(Demand.voters(3, List.of())))));
+    assertEquals(OperatorGoal.SplitRegion.at(SplitBy.RULE, List.of(Bytes.utf8("bm"))), wish(new SplitCheck(), region));
+  }
+
+  @Test
   void aBusyRegionIsSplitWhereItsLoadPartsAndNotForOneKey() {
     SplitCheck split = new SplitCheck();
     RegionEntry busy = cluster.load(cluster.region(1, 1, 2, 3), 80 * MIB, 0);
@@ -563,7 +572,7 @@ class SchedulersTest {
 
   @ParameterizedTest
   @CsvSource({"none, true", "busy, false", "lagging, false", "short, false", "full, false", "ruled out, false",
-      "extra, false", "merged, false", "forgotten, false"})
+      "extra, false", "merged, false", "forgotten, false", "closer, false"})
   void aReplicaFollowsItsSlotOnlyIfItStillMayMove(String change, boolean follows) {
     BalanceRegions balance = new BalanceRegions();
     Proposal follower = followerOfFirstMove(balance);
@@ -579,6 +588,7 @@ class SchedulersTest {
       case "full" -> cluster.hear(4, 1000 * GIB, 0, 1);
       case "ruled out" -> allowOnlyOn(3, List.of(1L, 2L, 3L));
       case "extra" -> allowOnlyOn(2, Stream.of(1L, 2L, 3L, 4L).filter(store -> store != from).toList());
+      case "closer" -> cluster.store(from, StoreLabels.of("zone", "apart"));
       case "merged" -> growToTheEndFromFirst();
       case "forgotten" -> {
         cluster.apply(new ClusterCommand.ChangeLife(4, StoreLife.REMOVING));

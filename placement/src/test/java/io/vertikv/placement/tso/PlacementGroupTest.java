@@ -311,4 +311,22 @@ class PlacementGroupTest {
     assertEquals(List.of("leads [4]", "recorded [4]", "ended"),
         heard.stream().dropWhile(each -> each.equals("ended")).toList());
   }
+
+  @Test
+  void aRunWithoutEntriesWritesNothing() {
+    ScriptedGroup.Store first = group.serve(1);
+    EngineBatch batch = new EngineBatch();
+    first.oracle.apply(List.of(), batch);
+    first.oracle.applied(List.of());
+    assertTrue(batch.isEmpty());
+    assertTrue(first.oracle.next() > 0);
+  }
+
+  @Test
+  void theStateOfAnotherSnapshotIsNotTakenUp() {
+    ScriptedGroup.Store first = group.serve(1);
+    first.oracle.reload(first.engine);
+    SnapshotMark later = new SnapshotMark(new LogMark(group.committed.size() + 1, 1), Membership.UNINITIALISED);
+    assertThrows(IllegalStateException.class, () -> first.oracle.restored(later));
+  }
 }

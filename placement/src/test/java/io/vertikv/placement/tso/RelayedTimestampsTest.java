@@ -102,6 +102,19 @@ class RelayedTimestampsTest {
   }
 
   @Test
+  void aNeedThatAPlainCallServesBeforeItIsSentAsksNobody() {
+    group.serve(2);
+    needs = true;
+    take();
+    group.store(2).stepDown();
+    group.serve(1);
+    take();
+    regions.turn();
+    assertEquals(1, got.size());
+    assertEquals(0, timestampLoop.tasks());
+  }
+
+  @Test
   void aTaskThatWaitsForTheLimitIsWokenAlsoIfTheLimitRoseWhileItCrossedOver() {
     group.serve(1);
     here.loop.wall += 2 * TimestampOracle.WINDOW_MILLIS;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.placement.TestTransport;
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.store.rpc.Transport.RequestFailure;
 import io.vertikv.store.rpc.Transport;
+import io.vertikv.store.rpc.Transport.RequestFailure;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -427,5 +427,35 @@ class TimestampClientTest {
     here.loop.pass(TimestampClient.PAUSE_MILLIS);
     assertEquals(1, user.got.size());
     assertEquals(0, underWay());
+  }
+
+  @Test
+  void aRunThatTheLimitCutsShortWaitsForTheNextLimit() {
+    group.serve(1);
+    here.loop.wall += TimestampOracle.WINDOW_MILLIS - 1;
+    int count = TimestampWire.RUN_MAX - 1;
+    int fitting = (1 << Timestamps.LOGICAL_BITS) / count;
+    List<Long> runs = new ArrayList<>();
+    for (int i = 0; i <= fitting; i++) client.fetchRun(count, runs::add);
+    assertEquals(fitting, runs.size());
+    group.settle();
+    assertEquals(runs.get(fitting) + count, here.oracle.next());
+  }
+
+  @Test
+  void aHintThatComesWhileTasksAreServedSendsNoRequestBeforeAllHaveRun() {
+    group.serve(2);
+    List<TestTransport.Asked> later = new ArrayList<>();
+    client.whenAvailable(() -> {
+      later.getFirst().reply().answered(TimestampWire.encode(new TimestampWire.Answer.Elsewhere(3)));
+      assertEquals(0, wire.underWay());
+    });
+    TestTransport.Asked earlier = take();
+    User second = need();
+    client.hurry();
+    later.add(take());
+    earlier.answer(at(2));
+    take().answer(at(2));
+    assertEquals(1, second.got.size());
   }
 }
