@@ -86,9 +86,10 @@ final class ExclusiveRun {
     switch (stage) {
       case WAITING -> {
         if (!runner.settled()) return;
-        stage = Stage.RUNNING;
         runner.beginRun();
         running = detached.write(parked, tx, this::ran);
+        // Last: if the start fails, no worker will report, so the end of the leadership must refuse the operation.
+        stage = Stage.RUNNING;
       }
       case RUNNING -> {}
       // What it has written stands in rows, its deleted ranges and bulk values only in the engine.
@@ -154,7 +155,7 @@ final class ExclusiveRun {
     bypassesTable = false;
     if (stage == Stage.RUNNING) {
       dropped = true;
-      if (running != null) running.cancel();
+      running.cancel();
       return;
     }
     RegionOperation operation = parked.operation;

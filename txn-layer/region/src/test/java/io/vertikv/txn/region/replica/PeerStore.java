@@ -97,6 +97,8 @@ final class PeerStore {
   final Map<Long, Long> fatalEntries = new HashMap<>();
   /** How its splits divide counters, from the next start on. */
   Optional<KeyCounting> counting = Optional.empty();
+  /** While it is set, the test stands for another loop than that of the replicas. */
+  boolean callsFromOtherLoop;
   /** Of the program that it runs. */
   String build = "1";
   /** Why the process would have ended; null: it has not. */
@@ -179,6 +181,8 @@ final class PeerStore {
   boolean isIdle() {
     return life.destroyer.isIdle() && life.absorber.isIdle();
   }
+
+  ChildOpener newChildOpener() { return new ChildOpener(life.host, life.host.shared, life); }
 
   ReplicaMover newMover() { return new ReplicaMover(life.host, life.destroyer, life); }
 
@@ -453,6 +457,6 @@ final class PeerStore {
     public long wallMillis() { return all.loop.wallMillis(); }
 
     @Override
-    public boolean inLoop() { return true; }
+    public boolean inLoop() { return !callsFromOtherLoop; }
   }
 }

@@ -556,4 +556,28 @@ class QuarantineTest {
     assertEquals(1, asked.size());
     stores.loop.until(() -> !second.quarantine().holds(RIGHT));
   }
+
+  @Test
+  void aBrokenReplicaIsIsolatedOnlyByItsOwnLoop() {
+    second.replica(RIGHT).guard().broke(new IllegalStateException("the cause"));
+    second.callsFromOtherLoop = true;
+    second.quarantine().broke(RIGHT, new IllegalStateException("of a former replica"));
+    second.callsFromOtherLoop = false;
+    assertFalse(second.quarantine().holds(RIGHT));
+    stores.loop.elapse(100);
+    assertTrue(QuarantineRecord.read(second.engine, RIGHT).orElseThrow().reason().contains("the cause"));
+  }
+
+  @Test
+  void anOperationThatGetsNoSnapshotToRunAloneIsSentToAnotherLeader() throws IOException {
+    FaultyEngine engine = second.restartFaulty();
+    stores.lead(RIGHT, 12);
+    engine.failing.put(FaultyEngine.Call.SNAPSHOT, EngineFailure.Kind.CORRUPTION);
+    TestOperation alone = new TestOperation(Mode.EXCLUSIVE, null, _ -> "OK");
+    second.replica(RIGHT).executor().submit(alone);
+    second.replica(RIGHT).executor().flush();
+    stores.loop.until(() -> second.quarantine().holds(RIGHT, 12));
+    stores.loop.elapse(100);
+    assertInstanceOf(RegionFailure.NotLeader.class, alone.failure);
+  }
 }
