@@ -378,4 +378,33 @@ class ActionCodecTest {
     reading.writeOutcome(out);
     assertArrayEquals(outcome, out.toByteArray());
   }
+
+  @Test
+  void deadlinesBeforeAnotherStepThanAPrewriteAreMalformed() {
+    assertThrows(MalformedBytes.class, () -> read(hex("1a 01 0000000000000007 05" + ID_HEX + "01 6b 00 00")));
+  }
+
+  @Test
+  void aBlindPrewriteMayHaveReadAUnit() {
+    byte[] key = new ByteWriter().u8('k').raw(ID.toByteArray()).toByteArray();
+    byte[] bytes = written(
+        Prewrite.blind(ID, key, PREPARED, List.of(new Prewrite.Expected(true, 5)), new SingleKeys()));
+    assertArrayEquals(bytes, written(read(bytes)));
+  }
+
+  @Test
+  void everyKindOfReadingAndNoOtherStepMayWatchUnits() {
+    byte[] unit = {'k'};
+    List<ReadUnits.Wanted> first = List.of(ReadUnits.Wanted.first(unit));
+    Participant.ReadMark mark = new Participant.ReadMark(5, 10);
+    for (ReadUnits reading : List.of(new ReadUnits(ID, first), ReadUnits.beforePrewrite(ID, first),
+        new ReadUnits(ID, List.of(new ReadUnits.Wanted(unit, new byte[]{'l'}, unit, 100))),
+        ReadUnits.marked(ID, first, mark), ReadUnits.timed(ID, first, mark))) {
+      byte[] bytes = hex("19 01 01 6b" + HexFormat.of().formatHex(written(reading)));
+      reading.watch(List.of(unit));
+      assertArrayEquals(bytes, written(reading));
+      assertArrayEquals(bytes, written(read(bytes)));
+    }
+    assertThrows(MalformedBytes.class, () -> read(hex("19 01 01 6b 05" + ID_HEX + "01 6b 00 00")));
+  }
 }

@@ -41,6 +41,8 @@ public final class FaultyEngine implements Engine {
   public ToLongFunction<KeyRange> estimates = _ -> 0;
   /** Stands for another thread that writes meanwhile. */
   public Runnable beforeCursor = () -> {};
+  /** Null: none was taken. */
+  public EngineSnapshot lastSnapshot;
   private final List<EngineTable> tables = new ArrayList<>();
   private final List<EngineTable> blobFiles = new ArrayList<>();
   private final Engine whole;
@@ -74,7 +76,8 @@ public final class FaultyEngine implements Engine {
   @Override
   public EngineSnapshot snapshot() {
     enter(Call.SNAPSHOT);
-    return whole.snapshot();
+    lastSnapshot = whole.snapshot();
+    return lastSnapshot;
   }
 
   @Override

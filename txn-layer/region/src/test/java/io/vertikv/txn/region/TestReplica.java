@@ -63,7 +63,6 @@ import java.util.function.Consumer;
 /** A store with one replica, all of it on the loop of {@link TestReplicas}; also how a server has to wire snapshots. */
 public final class TestReplica implements Transport, SnapshotHost, SnapshotPort, ReplicaFactory {
   private static final long TICK_MILLIS = 20;
-  private static final GroupLimits LIMITS = new GroupLimits(256, 1 << 20, 1 << 20, 1 << 20, 5, 0);
   private static final SnapshotConfig SNAPSHOTS = new SnapshotConfig(1000, 500, 400, 0, 0, 2, 2, 50, 10, 500, 2_000, 0);
 
   public final long store;
@@ -118,10 +117,11 @@ public final class TestReplica implements Transport, SnapshotHost, SnapshotPort,
     receiver = new SnapshotReceiver(
         new SnapshotReceiver.Environment(all.loop, all.loop.workers(), engine, snapshots, this),
         new SnapshotBudget(SNAPSHOTS));
+    GroupLimits limits = new GroupLimits(256, 1 << 20, 1 << 20, 1 << 20, 5, all.quiesceAfterMillis);
     MonotonicClocks clocks = new MonotonicClocks(0, all.loop::nanoTime, 0);
     host = new RegionHost(new RegionHost.Shared(engine, log, writer, _ -> apply, this::work, this::work, this::work,
         new ClientWorkers(new ColdReads(engine, this::work, 4, all.loop::nanoTime), this::work, scriptJobs::add),
-        TestReplicas.raft(), LIMITS, all.config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
+        TestReplicas.raft(), limits, all.config, executor -> executor, ReplicaGuard.Breakdown.NOBODY,
         all.version, clocks), ChangeFormat.NOTHING);
     RaftGroup.Identity identity = new RaftGroup.Identity(TestReplicas.REGION, store, all.region.membership(),
         all.addresses);

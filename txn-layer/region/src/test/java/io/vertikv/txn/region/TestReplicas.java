@@ -39,6 +39,8 @@ public final class TestReplicas {
   private final Set<Long> cutOff = new HashSet<>();
   /** Messages that stay on the wire, and those that do at the moment. */
   public Predicate<GroupMessage> holds = message -> false;
+  /** After so long without work a group becomes idle, from the next start of its store on; 0: never. */
+  public int quiesceAfterMillis;
   private final List<Held> held = new ArrayList<>();
 
   private record Held(GroupMessage message, Runnable delivery) {}

@@ -11,8 +11,8 @@ import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.txn.OverlayCursor;
-import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.Participant;
+import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.action.Effects;
 import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.region.batch.Batch;
@@ -147,5 +147,12 @@ class CopyingEntryTest {
     prepare("r", write("k", "v", LARGE), write("l", "w", LARGE));
     byte[] entry = entryOf(write("k", "v", LARGE), write("l", "w", LARGE));
     for (int end = 1; end < entry.length; end++) assertMalformed(Arrays.copyOf(entry, end));
+  }
+
+  @Test
+  void aWriteStaysAsItIsIfItsRecordsHaveOnlySmallValues() {
+    prepare("r", write("k", "v", LARGE - 1));
+    Bytes write = batchOf(write("k", "v", LARGE - 1));
+    assertSame(write, CopyingEntry.of(write, records));
   }
 }

@@ -7,15 +7,27 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.doubles.engine.MemoryEngine;
+import io.vertikv.raft.log.EntryKind;
+import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.membership.Membership;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.TableIngestion;
+import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.store.region.Region;
 import io.vertikv.store.region.RegionEpoch;
+import io.vertikv.txn.OverlayCursor;
+import io.vertikv.txn.PackedRows;
+import io.vertikv.txn.change.ChangeFormat;
 import io.vertikv.txn.mvcc.CommitRecord;
+import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.RequestLimits;
+import io.vertikv.txn.region.Rows;
+import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.split.KeyCounting;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -184,5 +196,44 @@ class CounterDivisionTest {
     for (long index = 1; index <= 100_000 && division.follows(bytes("h")); index++)
       division.replaced(index, bytes("h"), null, new byte[1]);
     assertEquals("the engine is too far behind the writes", division.failure());
+  }
+
+  private RegionApplier newApplier() {
+    return new RegionApplier(REGION.id(), engine, LoadedRegion.read(engine, REGION, RequestLimits.DEFAULT),
+        RegionConfig.defaults(), new HistoryHolds(0), ChangeFormat.NOTHING);
+  }
+
+  /** Returns how many rows a reader could see before the entry's index. */
+  private int apply(RegionApplier applier, Batch rows) {
+    rows.commitTs = rows.sequence;
+    ByteWriter out = new ByteWriter();
+    RegionWrite.encode(rows, 1, 0, KeptHistory.NOTHING, out);
+    EngineBatch batch = new EngineBatch();
+    applier.apply(List.of(new LogEntry(rows.sequence, 1, EntryKind.COMMAND, new EntryBytes(out.toBytes()))), batch);
+    int before = Rows.count(engine, Family.WRITE, KeyRange.ALL);
+    TableIngestion.ingestRuns(engine, batch);
+    int early = Rows.count(engine, Family.WRITE, KeyRange.ALL) - before;
+    engine.write(batch);
+    return early;
+  }
+
+  @Test
+  void theRowsOfATableEntryAndALaterDeleteAreCounted() {
+    store(Stream.of("h"));
+    RegionApplier applier = newApplier();
+    applier.reportWritesTo(division);
+    division.countSnapshot(engine);
+    Batch table = new Batch(SNAPSHOT_INDEX + 1);
+    table.bulk = Batch.Bulk.filling(
+        new PackedRows()
+            .add(Stream.of("p", "q").map(row -> new OverlayCursor.Entry(bytes(row), new byte[3])).toList()));
+    assertEquals(0, apply(applier, table), "a snapshot with the table and an earlier index would count it twice");
+    assertEquals(Map.of(0, 2L, 1, 6L), division.result().getLast());
+    Batch delete = new Batch(SNAPSHOT_INDEX + 2);
+    KeyState row = new KeyState(bytes("q"), 0);
+    row.batch = delete;
+    delete.states.add(row);
+    assertEquals(0, apply(applier, delete));
+    assertEquals(Map.of(0, 1L, 1, 3L), division.result().getLast());
   }
 }

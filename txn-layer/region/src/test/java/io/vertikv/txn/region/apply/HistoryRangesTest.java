@@ -73,4 +73,10 @@ class HistoryRangesTest {
     }
     assertEquals(List.of(2, 1), dropped);
   }
+
+  @Test
+  void aUnionEqualsOnlyAUnionOfTheSameKeys() {
+    HistoryRanges all = HistoryRanges.of(List.of(KeyRange.ALL));
+    for (Object other : List.of(HistoryRanges.NONE, all.all())) assertNotEquals(all, other);
+  }
 }

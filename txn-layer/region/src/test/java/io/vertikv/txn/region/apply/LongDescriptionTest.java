@@ -31,6 +31,7 @@ import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.RequestLimits;
 import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.batch.Batch;
@@ -253,5 +254,19 @@ class LongDescriptionTest {
     apply(table(rows), table());
     assertEquals(Timestamps.of(2, 0), applier.changesFloor());
     assertEquals(Timestamps.of(1, 0), AppliedState.read(engine, 2, ReadTier.DISK).historyFloor);
+  }
+
+  @Test
+  void aPartOfAJointCommitIsRememberedOnlyOnceItIsDescribed() {
+    open(emitting(20));
+    apply(entry(1, OLD_ROW, new byte[1]));
+    byte[] prefix = PartEntry.prefix(new JointRecord(Timestamps.of(2, 0), new byte[]{'r'}, new byte[1]), List.of());
+    Bytes write = new ByteWriter().raw(prefix).raw(RegionLogEntry.bytesOf(entry).array()).toBytes();
+    LogEntry part = new LogEntry(2, 1, EntryKind.COMMAND, new EntryBytes(write));
+    Postponement postponement = apply(part);
+    assertEquals(List.of(), applier.state().jointRecords);
+    postponement.preparation().run(() -> false);
+    assertNull(apply(part));
+    assertEquals(1, applier.state().jointRecords.size());
   }
 }

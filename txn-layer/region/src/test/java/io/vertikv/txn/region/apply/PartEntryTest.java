@@ -34,6 +34,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bytes of the entries of a replicated joint commit. Each replica derives the prewrite itself, so its bytes are pinned too. */
 class PartEntryTest {
@@ -198,5 +200,15 @@ class PartEntryTest {
       assertTrue(WrittenVersions.read(new LogEntry(12, 3, EntryKind.COMMAND, kept), none));
     for (int kind : new int[]{RegionLogEntry.SPLIT, RegionLogEntry.COUNTED_DIVISION, RegionLogEntry.TAKE_OVER, 0x7f})
       assertFalse(WrittenVersions.read(entry(new byte[]{(byte) kind}), none));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCacheLearnsTheRowsOfAPartUnlessItDeletesARange(boolean deletesRange) {
+    Batch batch = part();
+    if (deletesRange) batch.deletedRanges.add(new KeyRange(bytes("a"), bytes("c")));
+    List<String> keys = new ArrayList<>();
+    assertEquals(!deletesRange, WrittenVersions.read(entry(encode(batch, 1)), (key, _) -> keys.add(text(key))));
+    assertEquals(List.of("k", "l"), keys);
   }
 }

@@ -3,6 +3,7 @@ package io.vertikv.txn.region.apply;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.time.Timestamps;
@@ -187,4 +188,19 @@ class VersionHistoryTest {
   }
 
   private int historyEntries() { return Rows.count(engine, Family.HISTORY, KeyRange.ALL); }
+
+  @Test
+  void versionsThatWereScannedInAnotherRangeAreNotDeleted() {
+    MemoryEngine empty = new MemoryEngine();
+    RegionApplier whole = new RegionApplier(2, empty,
+        LoadedRegion.read(empty, TestReplicas.whole(2), RequestLimits.DEFAULT), RegionConfig.defaults(),
+        new HistoryHolds(0), ChangeFormat.NOTHING);
+    EngineBatch deletions = new EngineBatch();
+    deletions.delete(Family.HISTORY, new byte[]{'k'});
+    EngineBatch written = new EngineBatch();
+    whole.deleteScanned(KeyRange.prefix(new byte[]{'k'}), 7, deletions, written);
+    assertTrue(written.isEmpty());
+    whole.deleteScanned(KeyRange.ALL, 7, deletions, written);
+    assertFalse(written.isEmpty());
+  }
 }

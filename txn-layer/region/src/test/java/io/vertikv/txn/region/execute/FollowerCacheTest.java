@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
 import io.vertikv.store.group.Succession;
 import io.vertikv.store.group.WriteBehind;
 import io.vertikv.txn.Tx;
@@ -248,5 +250,29 @@ class FollowerCacheTest {
     replicas.loop.elapse(FollowerCache.RELOAD_MILLIS);
     writeOften();
     assertTrue(cachedBytes() > 50 * ROWS);
+  }
+
+  @Test
+  void aLeaderAndAReplicaThatTakesASnapshotLoadNothing() {
+    leader.region.preload(() -> answers++);
+    next.region.suspend(() -> {});
+    next.region.preload(() -> answers++);
+    assertEquals(2, answers);
+    replicas.loop.elapse(APPLIED_MILLIS);
+    assertEquals(0, cachedBytes());
+  }
+
+  @Test
+  void damageThatAPreloadMeetsWhileASnapshotReplacesTheRowsIsOfNoConcern() {
+    List<Runnable> jobs = new ArrayList<>();
+    next.holdWorkers(jobs);
+    next.region.preload(() -> answers++);
+    next.region.suspend(() -> {});
+    next.engine.write(new EngineBatch().put(Family.WRITE, bytes("key 0"), new byte[]{99}));
+    next.releaseWorkers();
+    jobs.forEach(Runnable::run);
+    replicas.loop.elapse(1);
+    assertEquals(1, answers);
+    assertEquals(0, cachedBytes());
   }
 }

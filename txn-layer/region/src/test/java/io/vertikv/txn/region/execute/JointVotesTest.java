@@ -40,6 +40,7 @@ class JointVotesTest {
   private final class Part implements JointPart {
     final TransactionId id = new TransactionId(replicas.loop.wallMillis(), 1);
     boolean isLogged;
+    boolean mayForget;
 
     @Override
     public byte[] recordKey() { return new SingleKeys().record(bytes("k"), id.toByteArray()); }
@@ -60,7 +61,7 @@ class JointVotesTest {
     public void closed() {}
 
     @Override
-    public boolean mayForget() { return false; }
+    public boolean mayForget() { return mayForget; }
 
     @Override
     public void forgotten() {}
@@ -165,5 +166,18 @@ class JointVotesTest {
     leader.region.propose(writes, vote(), part);
     assertEquals(commitIndex, writes.result);
     assertFalse(part.isLogged);
+  }
+
+  @Test
+  void aBatchThatIsProposedAgainForgetsAPartOnce() {
+    Part part = new Part();
+    long commitTs = vote();
+    leader.region.propose(put("k", "new"), commitTs, part);
+    replicas.loop.until(() -> part.isLogged);
+    leader.region.confirm(part);
+    part.mayForget = true;
+    List<Long> forgotten = new ArrayList<>();
+    for (int attempt = 0; attempt < 2; attempt++) leader.region.runner().jointParts().addForgettable(forgotten);
+    assertEquals(List.of(commitTs), forgotten);
   }
 }

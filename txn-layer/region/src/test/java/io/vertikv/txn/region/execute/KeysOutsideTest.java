@@ -15,7 +15,9 @@ import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.region.RegionRecord;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -24,6 +26,7 @@ import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestStore;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,4 +153,31 @@ class KeysOutsideTest {
     }
     return keys.toString();
   }
+
+  @Test
+  void aKeyOutsideIsNeitherWatchedNorWaitedFor() throws Exception {
+    try (TestStore store = open(true)) {
+      TestOperation watch = operation(Mode.READ, tx -> tx.execution().absentVersions(List.of(bytes("z"))));
+      TestOperation copies = operation(Mode.READ, tx -> LeaderDuties.of(tx).copies(new Waiter(), bytes("z"), 1));
+      store.run(watch, copies);
+      assertEquals(ELSEWHERE, watch.failure);
+      assertEquals(ELSEWHERE, copies.failure);
+    }
+  }
+
+  @Test
+  void anOperationThatAlsoWatchesAKeyOutsideGetsTheVersionsOfTheOthersOnAWorker() throws Exception {
+    try (TestStore store = open(true)) {
+      TestOperation onLoop = operation(Mode.READ, tx -> absentVersion(tx, "c"));
+      TestOperation onWorker = new TestOperation(Mode.EXCLUSIVE, null, tx -> absentVersion(tx, "c")) {
+        @Override
+        public void watchedKeys(Consumer<byte[]> each) { List.of(bytes("z"), bytes("c")).forEach(each); }
+      };
+      store.run(onLoop, onWorker);
+      assertNull(onWorker.failure);
+      assertEquals(onLoop.result, onWorker.result);
+    }
+  }
+
+  private static long absentVersion(Tx tx, String key) { return tx.execution().absentVersions(List.of(bytes(key)))[0]; }
 }

@@ -6,6 +6,7 @@ import static io.vertikv.txn.region.TestOperation.put;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,6 +24,7 @@ import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
@@ -38,6 +40,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a leader serves from memory while the engine lags by a minute, with a cache for about a thousand rows. */
 class LeaderRowsTest {
@@ -357,5 +361,31 @@ class LeaderRowsTest {
     replicas.loop.elapse(950);
     assertTrue(leader.serves());
     assertEquals(NOT_NOW, readNow("a"));
+  }
+
+  @Test
+  void aLeaderThatGetsNoTimestampsGivesUpOnlyWhatIsNotCommitted() {
+    replicas.clock.stop();
+    TestOperation stuck = put("b", "new");
+    leader.run(stuck);
+    assertInstanceOf(RegionFailure.Unknown.class, stuck.failure);
+    assertNull(stored(leader, "a"));
+    assertEquals("old", readNow("a"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"b, not now", "z, old"})
+  void onlyRowsThatAllLieInAGapDisplaceALargerCache(String lastKey, String cached) {
+    fillAndApply(0, 100);
+    run(Mode.EXCLUSIVE, tx -> {
+      try (Cursor rows = tx.scan(new KeyRange(bytes("aa"), bytes("zz")), Direction.FORWARD)) {
+        assertTrue(rows.next());
+      }
+      for (int i = 0; i < 30; i++) tx.put(bytes("aa" + i), bytes("new"));
+      tx.put(bytes(lastKey), bytes("last"));
+      return null;
+    });
+    assertEquals(cached, readNow("a"));
+    assertEquals("last", run(Mode.READ, tx -> text(tx.get(bytes(lastKey)))));
   }
 }

@@ -12,37 +12,49 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.raft.log.EntryKind;
+import io.vertikv.raft.log.LogEntry;
 import io.vertikv.raft.message.HeartbeatReply;
+import io.vertikv.raft.ready.RoleName;
+import io.vertikv.raft.ready.SoftState;
+import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.group.entry.EntryBytes;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.region.CountedReplica;
 import io.vertikv.txn.region.JointRegion;
 import io.vertikv.txn.region.LeaderLogs;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.apply.CopyingEntry;
 import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.cache.SharedRows;
 import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What keeps a leader from saying that nothing is under way, for splits, moves, votes and readers of its engine. */
@@ -294,5 +306,127 @@ class QuietLeaderTest {
     leader.group.pump();
     replicas.loop.until(() -> !leader.serves());
     assertFalse(logs.isSteady());
+  }
+
+  @Test
+  void anOpenBatchThatIsLeftBetweenTurnsJoinsNoJointCommitAndSettlesNoCounters() {
+    assertNotNull(runner.settledCounters());
+    runner.batches().open().count(0, 1);
+    assertNull(runner.settledCounters());
+    assertNull(vote());
+  }
+
+  /** Takes the key "w" once that exists. Until then it is run again after some time. */
+  private TestOperation blockedClient(long againMillis, Consumer<Tx> whenFound) {
+    Waiter place = new Waiter("list", false, 0);
+    TestOperation client = new TestOperation(Mode.WRITE, null, tx -> {
+      byte[] value = tx.get(bytes("w"));
+      place.againMillis = againMillis;
+      if (value == null || text(value).equals("later")) tx.execution().await(place, List.of(bytes("w")));
+      else whenFound.accept(tx);
+      return text(value);
+    });
+    leader.submit(client);
+    replicas.loop.elapse(1);
+    return client;
+  }
+
+  @Test
+  void aLeaderDoesNotVoteBeforeItHasServedAWokenClient() {
+    leader.run(put("w", "later"));
+    replicas.loop.elapse(100);
+    TestOperation client = blockedClient(10, _ -> {});
+    replicas.loop.until(runner::hasWork);
+    assertNull(runner.prepareJointly(new TestOperation(Mode.READ, null, _ -> "OK"), true));
+    assertNotNull(vote());
+    assertEquals(2, client.runs);
+  }
+
+  @Test
+  void aClientThatIsWokenWhileAnOperationRunsAloneIsServedAfterIt() {
+    leader.run(put("w", "later"));
+    TestOperation client = blockedClient(200, _ -> {});
+    List<Runnable> jobs = new ArrayList<>();
+    leader.holdWorkers(jobs);
+    leader.submit(new TestOperation(Mode.EXCLUSIVE, null, tx -> {
+      tx.put(bytes("w"), bytes("ready"));
+      return "OK";
+    }));
+    replicas.loop.elapse(300);
+    assertEquals(1, client.runs);
+    leader.releaseWorkers();
+    jobs.forEach(Runnable::run);
+    replicas.loop.until(client::isDone);
+    assertEquals("ready", client.result);
+  }
+
+  @Test
+  void aWokenClientThatLeavesTheLoopTakesItsElementBeforeALaterWrite() {
+    TestOperation client = blockedClient(Long.MAX_VALUE, tx -> {
+      tx.execution().takeTime();
+      tx.delete(bytes("w"));
+    });
+    TestOperation later = TestOperation.append("w", "second");
+    leader.run(put("w", "first"), later);
+    assertEquals("first", client.result);
+    assertEquals("second", later.result);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "1, false"})
+  void aLeaderGoesOnServingOnlyWithinItsTerm(long laterTerms, boolean serves) {
+    leader.region.roleChanged(new SoftState(RoleName.LEADER, leader.store, leader.group.term() + laterTerms));
+    assertEquals(serves, leader.serves());
+  }
+
+  @Test
+  void replicasAreComparedOnlyByALeaderThatIsNotBeingChanged() {
+    assertEquals(0, replicas.replica(otherPeer()).region.reconfiguration().proposeCheck());
+    assertTrue(leader.region.reconfiguration().transferLeader(otherPeer()));
+    assertEquals(0, leader.region.reconfiguration().proposeCheck());
+  }
+
+  @Test
+  void aFeedWakesAnIdleLeaderForItsLease() throws IOException {
+    replicas.quiesceAfterMillis = 100;
+    for (TestReplica each : replicas.all()) each.crash();
+    for (TestReplica each : replicas.all()) each.start();
+    leader = replicas.leader();
+    LeaderLogs logs = leader.region.newLogs(_ -> {});
+    replicas.loop.until(() -> leader.group.isIdle() && !logs.hasLease(replicas.loop.nanoTime()));
+    logs.renewLease();
+    logs.renewLease();
+    replicas.loop.elapse(10);
+    assertTrue(logs.hasLease(replicas.loop.nanoTime()));
+  }
+
+  @Test
+  void onlyTablesTakeOversAndChecksWaitForTheEntriesBeforeThem() {
+    assertEquals(List.of(RegionLogEntry.TAKE_OVER, RegionLogEntry.CHECK, RegionLogEntry.TABLE),
+        IntStream.range(0, 256).filter(code -> leader.region.reconfiguration()
+            .stopsAt(new LogEntry(1, 1, EntryKind.COMMAND, new EntryBytes(Bytes.of(new byte[]{(byte) code})))))
+            .boxed().toList());
+  }
+
+  @Test
+  void aBatchThatComesToNothingSettlesOnlyItsOwnRows() {
+    KeyState row = new KeyState(bytes("other"), 0);
+    Batch other = new Batch(0);
+    row.batch = other;
+    inOperation(_ -> runner.batches().open().states.add(row));
+    assertSame(other, row.batch);
+  }
+
+  @Test
+  void aKeyThatATransactionCreatesAndDeletesHasTheTransactionsVersion() {
+    long commitTs = replicas.clock.next();
+    inOperation(tx -> {
+      assertNull(tx.get(bytes("new")));
+      LeaderDuties.of(tx).writeAsOf(commitTs);
+      tx.put(bytes("new"), bytes("1"));
+      tx.delete(bytes("new"));
+      return "OK";
+    });
+    assertEquals(commitTs, inOperation(tx -> tx.version(bytes("new")).commitTs()));
   }
 }

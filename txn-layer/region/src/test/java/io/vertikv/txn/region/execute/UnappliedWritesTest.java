@@ -6,14 +6,18 @@ import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.lease.LeaseNotice;
 import io.vertikv.raft.message.HeartbeatReply;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.EngineBatch;
+import io.vertikv.store.engine.Family;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.LeaderDuties;
@@ -21,6 +25,10 @@ import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.lease.RetentionLease;
 import io.vertikv.txn.lease.RetentionLeases;
+import io.vertikv.txn.mvcc.CommitRecord;
+import io.vertikv.txn.mvcc.HistoryHold;
+import io.vertikv.txn.mvcc.HistoryRanges;
+import io.vertikv.txn.mvcc.HistoryScope;
 import io.vertikv.txn.region.Freshness;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -28,6 +36,8 @@ import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.cache.PendingIndex;
 import io.vertikv.txn.region.execute.tx.RegionTx;
 import io.vertikv.txn.region.journal.RegionView;
 import io.vertikv.txn.region.role.OperationTrait;
@@ -38,6 +48,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,10 +57,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads at a leader whose engine lacks its last writes. */
 class UnappliedWritesTest {
+  private static final RetentionLeases LEASES = RetentionLeases.NONE
+      .with(new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 0, 0, Long.MAX_VALUE));
+
   private TestReplicas replicas;
   private TestReplica leader;
 
@@ -109,17 +124,15 @@ class UnappliedWritesTest {
   void leasesAreReadOnlyOnceTheirBatchIsCommitted() {
     replicas.holds = _ -> true;
     TestOperation read = new TestOperation(Mode.READ, null, tx -> tx.region().leases());
-    RetentionLeases leases = RetentionLeases.NONE
-        .with(new RetentionLease(Bytes.utf8("feed"), Set.of(RetentionLease.Kind.CHANGES), 0, 0, Long.MAX_VALUE));
     leader.submit(new TestOperation(Mode.WRITE, null, tx -> {
-      LeaderDuties.of(tx).retain(leases);
+      LeaderDuties.of(tx).retain(LEASES);
       return "OK";
     }), read);
     replicas.loop.elapse(10);
     assertFalse(read.isDone());
     replicas.release();
     replicas.loop.until(read::isDone);
-    assertEquals(leases, read.result);
+    assertEquals(LEASES, read.result);
   }
 
   @Test
@@ -230,5 +243,101 @@ class UnappliedWritesTest {
       });
     }
     assertTrue(leader.region.runner().needsEngineSoon());
+  }
+
+  @Test
+  void aWorkerThatNeedsTheVersionOfARowInTheOpenBatchRunsAgainOnceThatHasOne() {
+    TestOperation read = new TestOperation(Mode.READ, null, tx -> {
+      tx.execution().takeTime();
+      return tx.version(bytes("a")).commitTs();
+    });
+    long before = replicas.clock.next();
+    leader.run(put("a", "new"), read);
+    assertTrue((long) read.result > before);
+    assertEquals(read(tx -> tx.version(bytes("a")).commitTs()), read.result);
+  }
+
+  @Test
+  void aKeyCountsAsDeletedOnlyUntilItsBatchIsProposed() {
+    leader.host.holds().put(HistoryHold.ofSnapshots(HistoryScope.NONE, HistoryRanges.of(List.of(KeyRange.ALL)), 1));
+    long snapshotTs = replicas.clock.next();
+    assertEquals(true, write(tx -> {
+      tx.put(bytes("a"), bytes("new"));
+      return LeaderDuties.of(tx).mayHaveDeleted(bytes("a"), snapshotTs);
+    }));
+    assertEquals(false, read(tx -> LeaderDuties.of(tx).mayHaveDeleted(bytes("a"), snapshotTs)));
+  }
+
+  @Test
+  void aLeaseThatKeepsNoDataIsLoggedOnlyWithEntriesThatConcernTheRegionsOwnLeases() {
+    RetentionLease expired = new RetentionLease(Bytes.utf8("copy"), Set.of(RetentionLease.Kind.EXPIRED), 0, 0,
+        Long.MAX_VALUE);
+    LeaseNotice notice = new LeaseNotice(replicas.clock.next(), RetentionLeases.NONE.with(expired).kindBits());
+    leader.host.holds().leases().hear(notice);
+    Batch sealing = new Batch(1);
+    sealing.sealsLeases = true;
+    assertEquals(List.of(LeaseNotice.NONE, notice),
+        read(tx -> Stream.of(new Batch(1), sealing).map(((RegionTx) tx).state()::noticeFor).toList()));
+    assertEquals(notice, write(tx -> {
+      LeaderDuties.of(tx).retain(LEASES);
+      return ((RegionTx) tx).state().noticeFor(new Batch(1));
+    }));
+  }
+
+  @Test
+  void anOperationReadsTheLeasesThatItHasSet() {
+    assertEquals(LEASES, write(tx -> {
+      LeaderDuties.of(tx).retain(LEASES);
+      return tx.region().leases();
+    }));
+  }
+
+  private boolean leavesTheLoop(Mode mode, Consumer<Tx> body) {
+    leader.disksPaused = false;
+    TestOperation operation = new TestOperation(mode, null, tx -> {
+      body.accept(tx);
+      return tx.execution().hasTime();
+    }) {
+      @Override
+      public boolean is(OperationTrait trait) { return trait == OperationTrait.OF_CLIENT; }
+    };
+    leader.run(operation);
+    return (boolean) operation.result;
+  }
+
+  private static Object putMany(Tx tx) {
+    for (int row = 0; row <= PendingIndex.SORTED_AT_ONCE; row++) tx.put(bytes("k" + row), new byte[0]);
+    return "OK";
+  }
+
+  private static void scan(Tx tx, int rows) {
+    try (Cursor cursor = tx.scan(KeyRange.ALL, Direction.FORWARD)) {
+      for (int row = 0; row < rows; row++) assertTrue(cursor.next());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"READ", "WRITE"})
+  void aClientsScanDoesNotSortManyPendingRowsOnTheLoop(Mode mode) {
+    write(UnappliedWritesTest::putMany);
+    assertTrue(leavesTheLoop(mode, tx -> scan(tx, 1)));
+  }
+
+  @Test
+  void aClientLeavesTheLoopWhenItScansManyRowsOrFetchesManyBytes() {
+    leader.disksPaused = false;
+    write(UnappliedWritesTest::putMany);
+    replicas.loop.elapse(100);
+    assertFalse(leavesTheLoop(Mode.READ, tx -> scan(tx, 4_096)));
+    assertTrue(leavesTheLoop(Mode.READ, tx -> scan(tx, 4_097)));
+    ByteWriter record = new ByteWriter();
+    CommitRecord.head(1, record);
+    byte[] large = record.raw(new byte[2 << 10]).toByteArray();
+    leader.engine.write(new EngineBatch().put(Family.WRITE, bytes("large"), large));
+    assertTrue(leavesTheLoop(Mode.READ, tx -> {
+      scan(tx, 4_096);
+      assertNotNull(tx.get(bytes("large")));
+      assertNull(tx.get(bytes("next")));
+    }));
   }
 }

@@ -6,6 +6,7 @@ import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.Bytes;
@@ -16,17 +17,23 @@ import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.Waiter;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.SingleKeys;
+import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.execute.tx.RegionTx;
 import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
@@ -233,5 +240,137 @@ class PreparedTransactionTest {
       return List.of(withoutEra, region.isCommittedBefore(mark, 10), region.isCommittedBefore(mark, 11),
           region.isCommittedBefore(mark, 0), region.isCommittedBefore(mark, -1));
     }).result);
+  }
+
+  private void readEverywhere(Tx tx) {
+    assertEquals("1", text(tx.get(UNIT)));
+    ((RegionTx) tx).rows().expectReadable(UNIT);
+    leader.region.runner().journal().await(new ArrayDeque<>());
+  }
+
+  @Test
+  void onlyTheClearingTransactionAndOtherStepsPassARegionThatIsAboutToBeCleared() {
+    replicas.loop.elapse(100);
+    prepare(List.of(), Participant.Reach.ALL_ALONE);
+    assertEquals("OK", ofClient(tx -> {
+      LeaderDuties.of(tx).actFor(Bytes.of(RECORD));
+      readEverywhere(tx);
+    }).result);
+    assertEquals("OK", ofClient(tx -> {
+      LeaderDuties.of(tx).actFor(OTHER);
+      LeaderDuties.of(tx).participant();
+      readEverywhere(tx);
+    }).result);
+    assertWaitUntilItEnds(ofClient(tx -> ((RegionTx) tx).rows().expectReadable(UNIT)),
+        ofClient(_ -> leader.region.runner().journal().await(new ArrayDeque<>())));
+  }
+
+  @Test
+  void aReadOfTheWholeRegionAtATimestampWaitsOnlyForWhatMayCommitBeforeIt() {
+    long early = replicas.clock.next();
+    assertTrue(readAllAt(early).isDone());
+    prepareTheUnit();
+    participate(OTHER, region -> region.lock(List.of(bytes("a"))));
+    assertTrue(readAllAt(early).isDone());
+    assertWaitUntilItEnds(readAllAt(replicas.clock.next()));
+  }
+
+  private TestOperation readAllAt(long ts) { return ofClient(tx -> ((RegionTx) tx).locks().passPreparedBefore(ts)); }
+
+  @Test
+  void aClosedRegionStopsTheWritesOfClientsAndNotThoseOfSteps() {
+    step(ID.name(), duties -> duties.close(0, false, 0));
+    TestOperation ofClient = submit(put("a", "1"));
+    TestOperation ofStep = new TestOperation(Mode.WRITE, null, tx -> {
+      LeaderDuties.of(tx).actFor(OTHER);
+      tx.put(bytes("b"), bytes("2"));
+      return "OK";
+    });
+    leader.run(ofStep);
+    assertNull(ofStep.failure);
+    assertFalse(ofClient.isDone());
+    participate(ID.name(), Participant::unlock);
+    assertEquals("OK", ofClient.result);
+  }
+
+  @Test
+  void aTransactionThatTheRegionDoesNotKnowHasNoChangesToReport() {
+    assertEquals(false, submit(new TestOperation(Mode.READ, null, tx -> {
+      LeaderDuties.of(tx).actFor(OTHER);
+      LeaderDuties.of(tx).participant().reportChanges();
+      return ((RegionTx) tx).locks().tookAll();
+    })).result);
+  }
+
+  private void lock(Bytes transaction, Participant.LockRank rank, List<byte[]> units) {
+    assertEquals("OK", participate(transaction, region -> {
+      region.lockAs(rank);
+      region.awaitUnlocked(units);
+      region.lock(units);
+    }).result);
+  }
+
+  @Test
+  void aClientInItsTurnBreaksTwoLocksOfOneTransactionAndMayTakeThemAgain() {
+    List<byte[]> units = List.of(bytes("a"), UNIT);
+    lock(OTHER, Participant.LockRank.BREAKABLE, units);
+    lock(ID.name(), Participant.LockRank.IN_TURN, units);
+    lock(ID.name(), Participant.LockRank.IN_TURN, units);
+    TestOperation write = submit(put("k", "2"));
+    assertFalse(write.isDone());
+    participate(ID.name(), Participant::unlock);
+    assertEquals("OK", write.result);
+  }
+
+  @Test
+  void aWriteThatLeavesTheLoopWaitsForTheFirstLockedKeyAndPassesKeysOfOtherRegions() {
+    splitAtM();
+    lock(OTHER, Participant.LockRank.ORDINARY, List.of(bytes("a"), UNIT));
+    TestOperation write = submit(new TestOperation(Mode.WRITE, null, tx -> {
+      tx.execution().takeTime();
+      return "OK";
+    }) {
+      @Override
+      public void keys(Consumer<byte[]> each) { List.of(bytes("z"), bytes("a"), UNIT).forEach(each); }
+    });
+    assertFalse(write.isDone());
+    participate(OTHER, Participant::unlock);
+    replicas.loop.elapse(100);
+    assertEquals("OK", write.result);
+  }
+
+  @Test
+  void aClientThatWantsATurnWaitsForAWokenOneThatHasYetToTakeItsElement() {
+    Waiter place = new Waiter("list", false, 0);
+    TestOperation woken = submit(new TestOperation(Mode.WRITE, null, tx -> {
+      if (tx.get(bytes("queue")) == null) tx.execution().await(place, List.of(bytes("queue")));
+      else tx.get(UNIT);
+      return "OK";
+    }));
+    prepareTheUnit();
+    submit(put("queue", "element"));
+    assertWaitUntilItEnds(woken, ofClient(tx -> LeaderDuties.of(tx).takeTurn(bytes("queue"), ID)));
+  }
+
+  @Test
+  void aWokenClientThatWaitsAgainKeepsNoTurnOnAKeyOfAnotherRegion() {
+    splitAtM();
+    Waiter place = new Waiter("stream", true, 0);
+    place.againMillis = 10;
+    TestOperation woken = submit(new TestOperation(Mode.WRITE, null, tx -> {
+      if (place.hasCome()) tx.get(UNIT);
+      else tx.execution().await(place, List.of(bytes("z")));
+      return "OK";
+    }));
+    prepareTheUnit();
+    replicas.loop.elapse(20);
+    assertEquals(2, woken.runs);
+    assertWaitUntilItEnds(woken);
+  }
+
+  private void splitAtM() {
+    leader.region.reconfiguration().split(leader.region.region().epoch(),
+        List.of(new SplitChild(10, bytes("m"), Map.of(1L, 11L))), new SplitOutcome());
+    replicas.loop.until(() -> leader.executor(10) != null);
   }
 }

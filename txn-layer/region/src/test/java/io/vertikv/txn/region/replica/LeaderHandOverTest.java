@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.replica;
 
+import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,13 +11,17 @@ import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.raft.membership.PeerChange;
 import io.vertikv.raft.message.AppendRequest;
 import io.vertikv.raft.ready.ProposeOutcome;
+import io.vertikv.txn.region.SplitOutcome;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,5 +122,25 @@ class LeaderHandOverTest {
     assertTrue(handOver.advance(recording(leader, targets), 0));
     assertFalse(handOver.advance(recording(leader, targets), 10_000_000_000L));
     assertEquals(List.of(others.getLast()), targets);
+  }
+
+  @Test
+  void onlySomeOfManyRegionsAreHandedOverAtATime() throws IOException {
+    TestReplicas replicas = new TestReplicas(folder);
+    TestReplica leader = settledLeader(replicas);
+    List<SplitChild> children = LongStream.rangeClosed(1, 128).map(i -> 1_000 + 10 * i)
+        .mapToObj(id -> new SplitChild(id, bytes("k" + id), Map.of(1L, id + 1, 2L, id + 2, 3L, id + 3))).toList();
+    leader.region.reconfiguration().split(leader.region.region().epoch(), children, new SplitOutcome());
+    replicas.loop.until(() -> leader.executor(children.getLast().region()) != null);
+    replicas.loop.elapse(100);
+    List<Long> targets = new ArrayList<>();
+    List<LeaderHandOver.Led> led = leader.host.all().stream().filter(each -> each.group().leads())
+        .map(each -> new LeaderHandOver.Led(each.group(), targets::add)).toList();
+    assertEquals(129, led.size());
+    LeaderHandOver handOver = new LeaderHandOver(_ -> true, List.of(), () -> 0, new HandOverPace(0));
+    assertTrue(handOver.advance(led, 0));
+    assertEquals(128, targets.size());
+    assertTrue(handOver.advance(led.subList(1, led.size()), 0));
+    assertEquals(129, targets.size());
   }
 }

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Four stores in memory, on one virtual time. The first three found a region, as peers with their own numbers. */
 final class PeerStores {
@@ -47,6 +48,8 @@ final class PeerStores {
   /** What stays on the wire. */
   Predicate<GroupMessage> holdsMessages = message -> false;
   Predicate<RequestKind> holdsRequests = kind -> false;
+  /** The answer to a request in place of the asked store's; null: that store answers. */
+  UnaryOperator<byte[]> scriptedAnswers = _ -> null;
   /** While it is set, the oracle gives no timestamps. */
   boolean clockIsStopped;
   /** Takes those who wait for a timestamp, instead of a timer; null: none does. */
@@ -107,6 +110,10 @@ final class PeerStores {
   void request(long from, long to, byte[] payload, long deadlineNanos, Transport.ReplyTarget reply) {
     if (!reaches(from, to)) {
       loop.execute(() -> reply.failed(Transport.RequestFailure.NOT_SENT));
+      return;
+    }
+    if (scriptedAnswers.apply(payload) instanceof byte[] answer) {
+      loop.schedule(WIRE_MILLIS, () -> reply.answered(answer));
       return;
     }
     boolean[] over = new boolean[1];

@@ -1,19 +1,30 @@
 package io.vertikv.txn.region.replica;
 
+import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.placement.host.HandOverPace;
+import io.vertikv.placement.host.LeaderHandOver;
 import io.vertikv.placement.host.RaftRegion;
 import io.vertikv.placement.operator.Step;
 import io.vertikv.placement.report.PeerHealth;
+import io.vertikv.placement.report.PeerRole;
+import io.vertikv.placement.report.RegionReport;
 import io.vertikv.placement.report.RegionSize;
 import io.vertikv.raft.membership.Membership;
+import io.vertikv.raft.membership.PeerChange;
+import io.vertikv.raft.ready.ProposeOutcome;
 import io.vertikv.store.group.GroupMembers;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,5 +144,52 @@ class RaftRegionTest {
     assertEquals("proposed", obey(new Step.AddLearner(NEW_PEER, NEW_STORE)));
     assertEquals("not now: CHANGE_IN_PROGRESS", obey(new Step.AddLearner(NEW_PEER + 1, NEW_STORE + 1)));
     assertEquals("not yet: CHANGE_IN_PROGRESS", obey(new Step.RemovePeer(follower.store)));
+  }
+
+  private Optional<RegionReport> report() {
+    return new RaftRegion(leader.region::region, leader.group, null, _ -> true, _ -> true, () -> RegionSize.EMPTY, null,
+        null, null).report();
+  }
+
+  private void propose(PeerChange... steps) {
+    replicas.holds = _ -> true;
+    assertInstanceOf(ProposeOutcome.Proposed.class,
+        leader.group.proposeMembership(List.of(steps), leader.group.addresses()));
+  }
+
+  @Test
+  void aLeaderThatLeavesReportsAsLongAsItVotes() {
+    propose(new PeerChange.Remove(leader.store), new PeerChange.Demote(follower.store));
+    assertEquals(PeerRole.OUTGOING, report().orElseThrow().region().peers().onStore(leader.store).role());
+    assertEquals(0, leader.region.reconfiguration().proposeCheck(), "replicas are not compared in a joint phase");
+  }
+
+  @Test
+  void aLeaderThatDoesNotVoteReportsNothing() {
+    propose(new PeerChange.Remove(leader.store));
+    assertTrue(leader.group.leads());
+    assertEquals(Optional.empty(), report());
+  }
+
+  @Test
+  void aRegionIsNotReportedWhileTheStoreOfAPeerIsUnknown() {
+    propose(new PeerChange.AddLearner(NEW_PEER));
+    assertEquals(Optional.empty(), report());
+  }
+
+  @Test
+  void aPeerThatAnswersButIsFarBehindIsPendingAndNoSuccessor() {
+    follower.disksPaused = true;
+    for (int i = 0; i < 600; i++) leader.run(put("k", "v"));
+    assertEquals(List.of(follower.store), report().orElseThrow().health().pending());
+    List<Long> targets = new ArrayList<>();
+    new LeaderHandOver(_ -> true, List.of(), () -> follower.store, new HandOverPace(0))
+        .advance(List.of(new LeaderHandOver.Led(leader.group, targets::add)), 0);
+    assertEquals(List.of(replicas.others(leader).getLast().store), targets);
+  }
+
+  @Test
+  void theLeftRegionOfAMergeHasNothingToDo() {
+    assertIgnored("the right region asks by itself", new Step.AcceptMerge(10));
   }
 }

@@ -19,6 +19,7 @@ import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.EngineReader;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.group.member.LostPeers;
@@ -176,6 +177,14 @@ class RecordScanTest {
       }
       assertEquals(0,
           Rows.count(scan, Family.META, new KeyRange(RegionKeys.requests(1, 6), RegionKeys.requests(1, 4))));
+    }
+  }
+
+  @Test
+  void aReadOfTheEnginesMemoryIsNotAnsweredFromTheCopy() {
+    try (RecordScan scan = new RecordScan(new MemoryEngine((_, _) -> true), 1)) {
+      scan.advanceTo(1);
+      assertThrows(NotInMemory.class, () -> scan.get(Family.META, RegionKeys.floors(1), ReadTier.MEMORY));
     }
   }
 }

@@ -5,6 +5,7 @@ import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Waiter;
@@ -131,5 +132,30 @@ class ReplicationWaitersTest {
     Copies last = Copies.wanted(4);
     leader.run(last);
     assertInstanceOf(RegionFailure.Busy.class, last.failure);
+  }
+
+  private Copies withdrawn() {
+    Copies late = Copies.wanted(4);
+    leader.submit(late);
+    replicas.loop.elapse(1);
+    late.place.withdraw();
+    return late;
+  }
+
+  @Test
+  void aWaiterThatIsWithdrawnTwiceIsAnsweredOnce() {
+    Copies late = withdrawn();
+    late.place.withdraw();
+    replicas.loop.elapse(A_WHILE_MILLIS);
+    assertTrue(late.isDone());
+    assertEquals(2, late.runs);
+  }
+
+  @Test
+  void aWaiterThatIsAboutToRunIsRefusedWhenTheLeadershipEnds() {
+    Copies late = withdrawn();
+    leader.region.end();
+    assertInstanceOf(RegionFailure.NotLeader.class, late.failure);
+    assertFalse(leader.region.runner().hasWaitingWork());
   }
 }

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Operations that wait at a region's leader until somebody writes. */
 class WaitersTest {
@@ -265,5 +267,16 @@ class WaitersTest {
     submit(takes);
     assertInstanceOf(RegionFailure.Busy.class, takes[takes.length - 1].failure);
     assertFalse(takes[0].isDone());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {LIST, LIST + 1})
+  void aWaiterThatNamesAKeyTwiceLeavesTheOthersInTheirLine(int otherKind) throws Exception {
+    Take twice = Take.from("a", "a");
+    Take other = new Take(new Waiter(otherKind, false, 0), List.of("a"));
+    submit(twice, other);
+    store.run(put("a", "xy"));
+    store.loop.until(other::isDone);
+    assertEquals(List.of("ax", "ay"), results(twice, other));
   }
 }

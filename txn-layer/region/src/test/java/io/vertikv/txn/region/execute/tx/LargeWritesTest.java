@@ -1,12 +1,17 @@
 package io.vertikv.txn.region.execute.tx;
 
 import static io.vertikv.txn.region.TestOperation.bytes;
+import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.rocks.RocksConfig;
 import io.vertikv.store.engine.rocks.RocksEngine;
+import io.vertikv.store.version.ClusterVersion;
+import io.vertikv.txn.Cursor;
 import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.PackedRows;
@@ -15,7 +20,9 @@ import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionKeys;
+import io.vertikv.txn.region.RegionLogEntry;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.Rows;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
@@ -29,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits of the shortcuts for large writes and for long scans. */
 class LargeWritesTest {
@@ -70,5 +78,40 @@ class LargeWritesTest {
       assertEquals(2, read.runs, "it has left the loop");
       assertEquals(Optional.empty(), read.result);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLoadBecomesATableEntryOnlyOnceAllNodesCanApplyOne(boolean isUpgraded) throws IOException {
+    ClusterVersion newest = ClusterVersion.newest();
+    TestReplicas replicas = new TestReplicas(folder, RegionConfig.defaults(),
+        isUpgraded ? newest : ClusterVersion.atFloor(newest.node()));
+    TestReplica leader = replicas.leader();
+    long before = leader.group.commitIndex();
+    leader.run(new TestOperation(Mode.EXCLUSIVE, null, tx -> {
+      try (Cursor rows = tx.region().scanBounded(KeyRange.prefix(bytes("a")))) {
+        assertFalse(rows.next());
+      }
+      tx.put(bytes("a"), new byte[LeaderDuties.of(tx).gapBytesMin()]);
+      return "OK";
+    }));
+    replicas.loop.elapse(10);
+    assertEquals(List.of(new RegionLogEntry.Write(isUpgraded)),
+        leader.logged(TestReplicas.REGION, before).stream().map(RegionLogEntry::of).toList());
+  }
+
+  @Test
+  void aRowThatIsUndoneBeforeItHasJoinedTheBatchTakesNoOtherRowOutOfIt() throws IOException {
+    TestReplicas replicas = TestReplicas.single(folder);
+    TestReplica leader = replicas.leader();
+    leader.run(put("a", "1"), new TestOperation(Mode.WRITE, null, tx -> {
+      RegionTx own = (RegionTx) tx;
+      int savepoint = tx.execution().savepoint();
+      own.undo().remember(own.rows().row(bytes("b")), bytes("2"));
+      tx.execution().rollbackTo(savepoint);
+      return "OK";
+    }));
+    replicas.loop.elapse(10);
+    assertEquals(1, Rows.count(leader.engine, Family.WRITE, KeyRange.ALL));
   }
 }
