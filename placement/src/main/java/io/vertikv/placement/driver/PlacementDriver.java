@@ -219,7 +219,7 @@ public final class PlacementDriver {
 
   private double leaderCost(long store) {
     StoreEntry entry = stores.get(store);
-    if (entry == null || !view.acceptsLeaders(entry)) return Double.POSITIVE_INFINITY;
+    if (!view.acceptsLeaders(entry)) return Double.POSITIVE_INFINITY;
     return store == layout.plan().leading() ? -1 : view.leaders(entry);
   }
 }

@@ -121,7 +121,7 @@ public final class RegionReporter {
       if (answer instanceof PlacementAnswer.OfRegions(long heardBy, List<RegionAnswer> said)) {
         heardBy(heardBy);
         answered(reports, said, nowMillis);
-        if (!asking) reportChanged();
+        reportChanged();
       } else {
         reports.forEach(report -> lost(report.region().id()));
       }

@@ -124,8 +124,7 @@ public final class IdClient {
     }
 
     private void timeIsUp() {
-      if (!finished)
-        finish(inDoubt || trying ? new IdOutcome.Unknown() : new IdOutcome.Unavailable("no answer in time"));
+      finish(inDoubt || trying ? new IdOutcome.Unknown() : new IdOutcome.Unavailable("no answer in time"));
     }
 
     private void finish(IdOutcome outcome) {

@@ -169,7 +169,7 @@ public final class ReplicaRepair implements RegionCheck {
   }
 
   private Proposal isolate(RegionEntry region, RegionFit fit, ClusterView view, Targets targets) {
-    if (!region.health().good() || !view.hasRules() && !view.standardPlacesDiffer()) return null;
+    if (!region.health().good()) return null;
     for (int p = 0; p < region.peers().size(); p++) {
       RegionPeer peer = region.peers().at(p);
       Demand demand = fit.demandOf(p);

@@ -195,7 +195,6 @@ public final class TimestampClient implements TimestampSource {
   }
 
   private void pause() {
-    if (pausing) return;
     pausing = true;
     loop.schedule(PAUSE_MILLIS, () -> {
       pausing = false;

@@ -179,7 +179,7 @@ final class WriteApplier implements RegionWrite.Visitor {
   @Override
   public void delete(Span key) {
     parts.versions.keepRow(key, effectTs, out);
-    parts.listeners.rowWritten(key, null, gap != null);
+    parts.listeners.rowWritten(key, null, false);
     out.delete(Family.WRITE, key);
   }
 

@@ -62,9 +62,8 @@ public final class ReplicaRestore implements GroupSnapshots.Replica {
     RegionRecord record = RegionRecord.read(engine, region).orElseThrow();
     if (releaseRoom != null) ReplicaAbsorber.removeCovered(engine, record);
     KeyRange now = record.range();
-    KeyRange left = new KeyRange(before.start(), now.start());
+    // A region keeps its start, so it has given up keys only at its end.
     KeyRange right = new KeyRange(now.end(), before.end());
-    if (now.start().length > 0 && !left.isEmpty()) ReplicaData.eraseKeys(engine, left);
     if (!now.unbounded() && !right.isEmpty()) ReplicaData.eraseKeys(engine, right);
     endAnnouncement(true);
     LoadedRegion memory = executor().applied().reread();

@@ -69,10 +69,9 @@ public final class ReplicationWaiters implements Waiter.Owner {
 
   public boolean hasWork() { return !ready.isEmpty(); }
 
-  /** Who is to run now; null: nobody. */
+  /** Who is to run now; only while it {@link #hasWork}. */
   public RegionOperation next() {
-    Waiter next = ready.poll();
-    return next == null ? null : left(next);
+    return left(ready.remove());
   }
 
   private RegionOperation left(Waiter waiter) {
