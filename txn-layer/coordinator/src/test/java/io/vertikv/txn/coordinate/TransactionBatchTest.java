@@ -26,11 +26,8 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.TestOperation;
-import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.execute.RoundOrder;
 import io.vertikv.txn.route.Handover;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,48 +37,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Batches over two regions. Keys from "m" on lie in the second. */
-class TransactionBatchTest {
-  @TempDir
-  Path folder;
-  private DividedRegion regions;
-  private VirtualRegionLoop loop;
-
-  @BeforeEach
-  void split() throws IOException {
-    regions = new DividedRegion(folder);
-    loop = regions.replicas.loop;
-    regions.leader.run(put("a", "0"), put("z", "0"));
-    regions.splitKnown("m");
-  }
-
-  private TestOperation start(Lane lane, Function<Tx, Object> body, String... declared) {
-    TestOperation operation = new TestOperation(Mode.WRITE, lane, body) {
-      @Override
-      public void keys(Consumer<byte[]> each) { Stream.of(declared).forEach(key -> each.accept(bytes(key))); }
-    };
-    regions.coordinator.run(operation, failure -> {
-      if (failure == null) operation.completed();
-      else operation.failed(failure);
-    });
-    return operation;
-  }
-
-  private static int increment(Tx tx, String key) {
-    byte[] before = tx.get(bytes(key));
-    int next = before == null ? 1 : Integer.parseInt(text(before)) + 1;
-    tx.put(bytes(key), bytes(String.valueOf(next)));
-    return next;
-  }
-
-  private TestOperation incrementBoth() {
-    return start(null, tx -> increment(tx, "a") + "/" + increment(tx, "z"), "a", "z");
-  }
-
+class TransactionBatchTest extends BatchFixture {
   /** Counts the job under a key that is made of its number. */
   private TestOperation enqueue() {
     return start(null, tx -> {
@@ -89,21 +48,6 @@ class TransactionBatchTest {
       return number + "/" + increment(tx, "n" + number);
     }, "a");
   }
-
-  private Object result(TestOperation operation) {
-    loop.until(operation::isDone);
-    assertNull(operation.failure);
-    return operation.result;
-  }
-
-  private List<Object> results(List<TestOperation> all) { return all.stream().map(this::result).toList(); }
-
-  private Object at(String key, TestOperation operation) {
-    regions.submitTo(bytes(key), operation);
-    return result(operation);
-  }
-
-  private int sent(String step) { return Collections.frequency(regions.steps, step); }
 
   @Test
   void membersOnTheSameKeysRunInTheirOrderAndShareOneReadAndOnePrewrite() {
@@ -336,52 +280,6 @@ class TransactionBatchTest {
 
     regions.deliverDelayed();
     assertEquals(List.of(1, 1, 1, 1), results(List.of(needs, free, needsLater, freeLater)));
-  }
-
-  private Claim claim(String key) {
-    Claim claim = new Claim(regions.coordinator);
-    claim.take(Bytes.utf8(key));
-    return claim;
-  }
-
-  private void end(Claim claim) {
-    claim.release();
-    regions.coordinator.scheduler().passed(claim);
-  }
-
-  /** Other batches have the two keys in turns, until the waiting writers of both are overdue. Returns the claim of the last, which goes on. */
-  private Claim passWriters(String one, String other) {
-    Claim running = claim(one);
-    for (String next : List.of(other, one, other)) {
-      loop.elapse(1);
-      end(running);
-      running = claim(next);
-    }
-    loop.elapse(1);
-    return running;
-  }
-
-  @Test
-  void aRegionThatFallsSilentWhileOverdueWritersGatherDelaysOnlyThoseThatNeedIt() {
-    TestOperation earlier = incrementAt("c", "d");
-    Claim beforeEarlier = passWriters("c", "d");
-    TestOperation needs = start(null, tx -> increment(tx, "a") + increment(tx, "b") + increment(tx, "z"), "a", "b",
-        "z");
-    TestOperation free = incrementAt("a", "b");
-    Claim beforeBoth = passWriters("a", "b");
-    regions.silence("z");
-    regions.coordinator.answers().silent(DividedRegion.CHILD);
-
-    end(beforeBoth);
-    loop.elapse(20);
-    assertFalse(free.isDone(), "it gathers behind the earlier batch");
-    end(beforeEarlier);
-    loop.elapse(20);
-
-    assertTrue(earlier.isDone() && free.isDone());
-    assertFalse(needs.isDone());
-    regions.deliverDelayed();
-    assertEquals(5, result(needs));
   }
 
   /** Starts an increment of both regions that another node has handed over. */
@@ -733,21 +631,6 @@ class TransactionBatchTest {
 
     assertEquals(Collections.nCopies(20, 1), results(all));
     assertEquals(List.of(2, 2), List.of(sent("Lock"), sent("Prewrite")));
-  }
-
-  /** For another transaction. */
-  private void lock(Lock.Intent intent, String key) {
-    at(key, new TestOperation(Mode.READ, null, tx -> {
-      new Lock(intent, new TransactionId(1, 1), List.of(bytes(key))).run(tx);
-      return "ran";
-    }));
-  }
-
-  private TestOperation incrementAt(String key, String other) {
-    return start(null, tx -> {
-      increment(tx, other);
-      return increment(tx, key);
-    }, key, other);
   }
 
   @Test
