@@ -5,14 +5,22 @@ import static io.vertikv.txn.region.TestOperation.put;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.vertikv.store.bytes.ByteReader;
+import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.Lane;
+import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.RequestId;
+import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.VirtualRegionLoop;
+import io.vertikv.txn.route.Handover;
+import io.vertikv.txn.split.KeyUnits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -32,17 +40,26 @@ abstract class BatchFixture {
 
   @BeforeEach
   void split() throws IOException {
-    regions = new DividedRegion(folder);
+    regions = new DividedRegion(new TestReplicas(folder), units());
     loop = regions.replicas.loop;
     regions.leader.run(put("a", "0"), put("z", "0"));
     regions.splitKnown("m");
   }
 
-  TestOperation start(Lane lane, Function<Tx, Object> body, String... declared) {
-    TestOperation operation = new TestOperation(Mode.WRITE, lane, body) {
+  KeyUnits units() { return new SingleKeys(); }
+
+  static TestOperation operation(Mode mode, Lane lane, Function<Tx, Object> body, String... declared) {
+    return new TestOperation(mode, lane, body) {
       @Override
       public void keys(Consumer<byte[]> each) { Stream.of(declared).forEach(key -> each.accept(bytes(key))); }
     };
+  }
+
+  TestOperation start(Lane lane, Function<Tx, Object> body, String... declared) {
+    return start(operation(Mode.WRITE, lane, body, declared));
+  }
+
+  TestOperation start(TestOperation operation) {
     regions.coordinator.run(operation, failure -> {
       if (failure == null) operation.completed();
       else operation.failed(failure);
@@ -89,5 +106,14 @@ abstract class BatchFixture {
       increment(tx, other);
       return increment(tx, key);
     }, key, other);
+  }
+
+  /** Starts a member that another node has handed over, with the anchor "z". */
+  Handover takeOver(TestOperation member, RequestId request, List<RegionFailure> ends) {
+    ByteReader form = new ByteReader(new ByteWriter().u8(0xA9).u8(1).sized(bytes("z")).toByteArray());
+    Handover handover = Handover.read(form, _ -> member);
+    handover.name(request);
+    regions.coordinator.takeOver(handover, ends::add);
+    return handover;
   }
 }

@@ -10,8 +10,11 @@ import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.route.cache.RouteCache;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The claims of two coordinators of one node on one unit. */
 class ClaimTest {
@@ -92,5 +95,25 @@ class ClaimTest {
     loop.elapse(301);
     assertTrue(over[0]);
     assertFalse(wait.isAllowed(loop));
+  }
+
+  /** The table's own lock holds the other thread between its look at the unit and its replacement. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBatchThatLosesTheRaceForAUnitLeavesItToTheWinner(boolean takesOver) throws InterruptedException {
+    Claim earlier = taking(first);
+    if (!takesOver) earlier.commit(Map.of());
+    Claim loser = new Claim(first);
+    Claim winner = new Claim(second);
+    Thread racing = new Thread(takesOver ? () -> loser.takeOver(UNIT) : () -> loser.take(UNIT));
+    claims.byUnit.compute(UNIT, (_, _) -> {
+      racing.start();
+      while (racing.isAlive() && racing.getState() != Thread.State.BLOCKED) Thread.onSpinWait();
+      return winner;
+    });
+    racing.join();
+
+    assertSame(winner, claims.byUnit.get(UNIT));
+    assertFalse(loser.hasPredecessors() || loser.hasTakenOver());
   }
 }

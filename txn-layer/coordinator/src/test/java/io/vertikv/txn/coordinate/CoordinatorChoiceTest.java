@@ -9,6 +9,8 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.region.RegionRoute;
+import io.vertikv.txn.route.LocalReplica;
+import io.vertikv.txn.route.RegionLeader;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -89,5 +91,23 @@ class CoordinatorChoiceTest {
     assertNull(chosen(0, 1));
     lead(3, 3, 3, 3);
     assertEquals(unit(0), chosen(0, 1));
+  }
+
+  @Test
+  void thereIsNoCollectorWhileNoLeaderIsKnown() {
+    lead(0, 0, 0, 0);
+    assertNull(choice.regionOfCollector(true));
+  }
+
+  @Test
+  void thereIsNoCollectorOnceTheReplicaHereKnowsAnotherLeaderThanTheRoute() {
+    RegionLeader view = new RegionLeader();
+    CoordinatorChoice informed = new CoordinatorChoice(1,
+        region -> new LocalReplica(region, 1, null, null, null, null, view), routes);
+    lead(2, 3, 2, 3);
+    view.is(2);
+    assertEquals(2, informed.regionOfCollector(false).leaderStore());
+    view.is(3);
+    assertNull(informed.regionOfCollector(false));
   }
 }

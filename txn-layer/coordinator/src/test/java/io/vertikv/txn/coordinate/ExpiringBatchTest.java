@@ -149,8 +149,7 @@ class ExpiringBatchTest {
   void aPrewriteIsRefusedAfterTheDeadlineOfItsConnection() throws IOException {
     begin(new TestReplicas(folder));
     long endMillis = loop.wallMillis() + TTL_MILLIS;
-    long deadline = TTL_MILLIS + (long) at("a",
-        new TestOperation(Mode.WRITE, null, tx -> LeaderDuties.of(tx).participant().leaseReading()));
+    long deadline = TTL_MILLIS + leaseReading();
     Function<String, TestOperation> writing = value -> start(Mode.WRITE, Set.of(), tx -> {
       if (loop.wallMillis() >= endMillis) return false;
       tx.execution().orderBefore(deadline);
@@ -378,15 +377,61 @@ class ExpiringBatchTest {
     result(block);
   }
 
-  @Test
-  void aBlockDoesNotStarveOverARenewedTtlThatIsShorterThanItsCommit() throws IOException {
-    begin(new TestReplicas(folder));
+  /** Returns a block that has lost two attempts, because the TTL of "a" has ended during their commits. Then the key got this TTL. */
+  private TestOperation afterTwoExpiredAttempts(Function<Tx, Object> body, long lastTtlMillis) {
     putExpiring("a", 80);
-    TestOperation block = block(tx -> writeCountOfLiving(tx, List.of("a")));
-    for (int attempt = 0; attempt < 2; attempt++) {
+    TestOperation block = block(body);
+    for (long ttlMillis : List.of(80L, lastTtlMillis)) {
       delayNextPrewrites(100);
-      putExpiring("a", 80);
+      putExpiring("a", ttlMillis);
     }
+    return block;
+  }
+
+  @Test
+  void aBlockThatWritesNothingWaitsForNoExpiry() throws IOException {
+    begin(new TestReplicas(folder));
+    TestOperation block = afterTwoExpiredAttempts(
+        tx -> regions.counters.rolledBack.sum() < 2 ? writeCountOfLiving(tx, List.of("a")) : isAlive(tx, "a"), 80);
+
+    assertEquals(true, result(block));
+  }
+
+  @Test
+  void aBlockWhoseTimeIsOverWaitsForNoExpiry() throws IOException {
+    begin(new TestReplicas(folder));
+    long lateMillis = Duration.ofNanos(DividedRegion.PATIENCE_NANOS).toMillis() + 100;
+    TestOperation block = afterTwoExpiredAttempts(tx -> writeCountOfLiving(tx, List.of("a")), lateMillis + 80);
+    regions.delay("ReadUnits");
+    loop.elapse(lateMillis);
+    regions.deliverDelayed();
+
+    assertEquals(1L, result(block));
+  }
+
+  @Test
+  void noMemberOfASharedBatchBringsBackAnExpiredKey() throws IOException {
+    begin(new TestReplicas(folder));
+    List<TestOperation> blocks = List.of(block(tx -> persist(tx, "a")), block(tx -> persist(tx, "a")));
+    expireBeforePrewrite();
+
+    assertEquals(List.of(false, false), blocks.stream().map(this::result).toList());
+  }
+
+  private long leaseReading() {
+    return (long) at("a", new TestOperation(Mode.WRITE, null, tx -> LeaderDuties.of(tx).participant().leaseReading()));
+  }
+
+  /** A region does not say whether a prewrite has missed the end of a TTL or the deadline of its connection. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBlockDoesNotStarveOverARenewedTtlThatIsShorterThanItsCommit(boolean hasDeadline) throws IOException {
+    begin(new TestReplicas(folder));
+    long deadline = leaseReading() + 4 * SLOW_MILLIS;
+    TestOperation block = afterTwoExpiredAttempts(tx -> {
+      if (hasDeadline) tx.execution().orderBefore(deadline);
+      return writeCountOfLiving(tx, List.of("a"));
+    }, 80);
     delayNextPrewrites(100);
     assertEquals(0L, result(block));
     assertEquals(2, regions.counters.rolledBack.sum());

@@ -342,6 +342,7 @@ class OffLoopRunTest {
       compute(tx, 1);
       increment(tx, "a");
       assertThrows(NotInMemory.class, () -> increment(tx, "z"));
+      assertThrows(NotInMemory.class, () -> tx.get(bytes("b")));
       return scansBackwards ? tx.scan(KeyRange.ALL, Direction.BACKWARD) : "OK";
     });
     loop.until(script::isDone);
@@ -414,5 +415,13 @@ class OffLoopRunTest {
     regions.faults = (_, key) -> key.equals("y") && !faults.isEmpty() ? faults.removeFirst() : null;
     assertEquals("1", result(script));
     assertEquals(List.of(), faults);
+  }
+
+  @Test
+  void aScriptWithOneKeyGoesToAWorkerIfItsReadingIsTooLargeForTheLoop() {
+    List<RegionFailure> faults = new ArrayList<>(List.of(new RegionFailure.TooLarge(2, 1)));
+    regions.faults = (step, _) -> step.equals("ReadUnits") && !faults.isEmpty() ? faults.removeFirst() : null;
+
+    assertEquals("1 true", result(start(Mode.WRITE, tx -> increment(tx, "a") + " " + tx.execution().hasTime(), "a")));
   }
 }

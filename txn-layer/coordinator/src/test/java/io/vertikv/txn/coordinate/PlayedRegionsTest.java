@@ -30,6 +30,7 @@ import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
 import io.vertikv.txn.action.StageStep;
 import io.vertikv.txn.action.TransactionRecord;
+import io.vertikv.txn.coordinate.gather.GatheredTx;
 import io.vertikv.txn.coordinate.step.CommitPhase;
 import io.vertikv.txn.coordinate.step.StepWindow;
 import io.vertikv.txn.region.RegionFailure;
@@ -58,6 +59,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Regions that the test plays, for answers that real ones give only when they are very large or very many. */
@@ -76,7 +78,7 @@ class PlayedRegionsTest implements RegionGateway {
   private final Coordinator coordinator = new Coordinator(new Coordinator.Environment(loop, this, routes, UNITS, null,
       new ReadTimestamps(), ClusterVersion.newest()), new SplittableRandom(1), 5_000_000_000L,
       new TransactionCounters());
-  /** Gives a step its outcome and returns null, or returns its failure. */
+  /** Gives a step its outcome and returns null, or returns its failure. The range is null without a route. */
   private BiFunction<Action, KeyRange, RegionFailure> play = (_, _) -> null;
   private int answerMillis = 1;
 
@@ -86,7 +88,8 @@ class PlayedRegionsTest implements RegionGateway {
     List<byte[]> keys = new ArrayList<>();
     step.routingKeys(keys::add);
     steps.add(action);
-    RegionFailure failure = play.apply(action, routes.find(keys.getFirst()).range());
+    RegionRoute route = routes.find(keys.getFirst());
+    RegionFailure failure = play.apply(action, route == null ? null : route.range());
     loop.schedule(answerMillis, failure == null ? step::completed : () -> step.failed(failure));
   }
 
@@ -123,8 +126,12 @@ class PlayedRegionsTest implements RegionGateway {
 
   /** Of a page that ends with its region, and may have one unit. */
   private static void scanned(Action scan, long closedSince, KeyRange region, byte[] outline) {
+    scanned(scan, closedSince, region, region.end(), outline);
+  }
+
+  private static void scanned(Action scan, long closedSince, KeyRange region, byte[] pageEnd, byte[] outline) {
     ByteWriter out = new ByteWriter().u64(closedSince).u64(0).sized(region.start()).sized(region.end()).u64(1)
-        .sized(region.end());
+        .sized(pageEnd);
     scan.readOutcome(
         new ByteReader((outline == null ? out.varint(0) : out.varint(1).sized(KEY).sized(outline)).toByteArray()));
   }
@@ -217,16 +224,30 @@ class PlayedRegionsTest implements RegionGateway {
     assertEquals(List.of(), ends);
   }
 
-  @Test
-  void membersThatHaveAllWaitedForTheSameUnitFailTogetherWhenItsRegionHasNoLeader() {
+  /** Returns the ends of two members just after their reading, which has taken three seconds, is refused. */
+  private List<RegionFailure> endsAfterLateRefusal(RegionFailure refusal) {
     regions(1);
-    RegionFailure noLeader = new RegionFailure.Unavailable("no leader");
-    play = (step, _) -> step instanceof ReadUnits ? noLeader : null;
+    play = (step, _) -> step instanceof ReadUnits ? refusal : null;
     answerMillis = 3_000;
     List<RegionFailure> ends = new ArrayList<>();
     for (int i = 0; i < 2; i++) coordinator.run(operation(RegionOperation.Mode.WRITE, tx -> tx.get(KEY)), ends::add);
     loop.elapse(3_100);
-    assertEquals(List.of(noLeader, noLeader), ends);
+    return ends;
+  }
+
+  static List<RegionFailure> timeouts() {
+    return List.of(new RegionFailure.Unavailable("no leader"), new RegionFailure.LockTimeout());
+  }
+
+  @ParameterizedTest
+  @MethodSource("timeouts")
+  void membersThatHaveAllWaitedForTheSameUnitFailTogetherWhenTheTimeIsOver(RegionFailure timeout) {
+    assertEquals(List.of(timeout, timeout), endsAfterLateRefusal(timeout));
+  }
+
+  @Test
+  void membersThatHaveAllWaitedTryAgainAfterAFailureThatOneOfThemMayHaveCaused() {
+    assertEquals(List.of(), endsAfterLateRefusal(new RegionFailure.Defect("a defect")));
   }
 
   @Test
@@ -309,12 +330,15 @@ class PlayedRegionsTest implements RegionGateway {
     assertTrue(member.mustBeHandedBack());
   }
 
-  private List<Action> commit(int parts, long waitMillis) {
+  private List<Prewrite> prewrites(int parts) {
     regions(1);
-    List<Prewrite> prewrites = IntStream.range(0, parts).mapToObj(i -> new Prewrite(ID, bytes("k" + i),
+    return IntStream.range(0, parts).mapToObj(i -> new Prewrite(ID, bytes("k" + i),
         TransactionRecord.prepared(new byte[0], List.of(), List.of(), Effects.NONE), List.of())).toList();
+  }
+
+  private List<Action> commit(int parts, long waitMillis) {
     int[] releases = {0};
-    new CommitPhase(coordinator.steps(), prewrites, 7, () -> releases[0]++).start(waitMillis, false);
+    new CommitPhase(coordinator.steps(), prewrites(parts), 7, () -> releases[0]++).start(waitMillis, false);
     loop.elapse(5);
     assertEquals(1, releases[0]);
     return steps;
@@ -363,5 +387,80 @@ class PlayedRegionsTest implements RegionGateway {
       tx.region().deleteRange(FLUSHED);
       return "OK";
     }));
+  }
+
+  private List<RegionScan.Query> scans() {
+    return steps.stream().filter(RegionScan.class::isInstance).map(step -> ((RegionScan) step).wish()).toList();
+  }
+
+  /** Two transactions that each have closed one of the regions would wait for each other. */
+  @Test
+  void aScanThatBeginsWithTwoRegionsWaitsForItsTurnInNeither() {
+    routes.put(List.of(new RegionRoute(2, new KeyRange(bytes("m"), new byte[0]), RegionEpoch.FIRST, 1, List.of(1L))));
+    play = (step, _) -> step instanceof RegionScan ? FULL : read(step);
+
+    assertEquals(FULL, failureOf(tx -> count(tx, KeyRange.ALL)));
+    assertEquals(List.of(false, false), scans().stream().map(RegionScan.Query::patient).toList());
+  }
+
+  /** The first region is asked alone, and the other two together for two pages each. */
+  @Test
+  void aScanAsksForNoFurtherPageOnceAnotherRegionHasRefusedIt() {
+    regions(3);
+    play = (step, region) -> {
+      if (!(step instanceof RegionScan)) return read(step);
+      if (scans().size() == 2) return FULL;
+      scanned(step, 7, region, region.unbounded() ? bytes("m") : region.end(), null);
+      return null;
+    };
+
+    assertEquals(FULL, failureOf(tx -> count(tx, KeyRange.ALL)));
+    assertEquals(3, scans().size());
+  }
+
+  /** The primary is the proof that the other record is to be committed. */
+  @ParameterizedTest
+  @CsvSource({"true, 4", "false, 3"})
+  void thePrimaryIsForgottenOnlyOnceARecordThatWasAppliedEarlyIsDeleted(boolean isDeleted, int decisions) {
+    play = (step, _) -> {
+      if (steps.size() == 3 && !isDeleted) return FULL;
+      step.readOutcome(new ByteReader(new ByteWriter().u8((int) TransactionRecord.State.COMMITTED.dueMillis()).u64(7)
+          .sized(new byte[0]).varint(0).u64(7).toByteArray()));
+      return null;
+    };
+    CommitPhase phase = new CommitPhase(coordinator.steps(), prewrites(2), 7, () -> {});
+    phase.start(0, false);
+    phase.parts().getLast().hurry();
+    loop.elapse(100);
+
+    assertEquals(decisions, steps.size());
+  }
+
+  private static ReadPhase.Listener noting(List<Object> told) {
+    return new ReadPhase.Listener() {
+      @Override
+      public void gathered(boolean same) { told.add(same); }
+
+      @Override
+      public void refused(RegionFailure failure) { told.add(failure); }
+    };
+  }
+
+  @Test
+  void theClocksOfNoUnitsAreKnownAtOnce() {
+    List<Object> told = new ArrayList<>();
+    ReadPhase.clocks(coordinator, coordinator.gather(0), ID, List.of(), noting(told));
+    assertEquals(List.of(true), told);
+  }
+
+  /** A reading that announces a prewrite has no timestamp, and would bring the newest state. */
+  @Test
+  void aReadingBeforeAPrewriteKeepsTheTimestampOfItsSnapshot() {
+    regions(1);
+    GatheredTx past = coordinator.gather(0);
+    past.readAsOf(7, 500);
+    new ReadPhase(coordinator, past, noting(new ArrayList<>())).ask(ID, List.of(ReadUnits.Wanted.first(KEY)),
+        ReadPhase.Kind.BEFORE_PREWRITE);
+    assertEquals(7, steps.getFirst().asOf());
   }
 }

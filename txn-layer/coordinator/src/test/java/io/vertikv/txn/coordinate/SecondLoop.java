@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs on the virtual loop, and keeps its tasks while it is busy. */
-final class SecondLoop implements Loop {
+public final class SecondLoop implements Loop {
   final List<Runnable> waiting = new ArrayList<>();
-  boolean busy;
+  public boolean busy;
   private final VirtualRegionLoop loop;
 
-  SecondLoop(VirtualRegionLoop loop) { this.loop = loop; }
+  public SecondLoop(VirtualRegionLoop loop) { this.loop = loop; }
 
-  void goOn() {
+  public void goOn() {
     busy = false;
     waiting.forEach(loop::execute);
     waiting.clear();

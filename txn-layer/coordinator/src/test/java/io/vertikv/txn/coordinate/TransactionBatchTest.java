@@ -205,6 +205,19 @@ class TransactionBatchTest extends BatchFixture {
     assertEquals("2", at("z", TestOperation.get("z")));
   }
 
+  /** Only a reading tells the regions' time. */
+  @Test
+  void theNextBatchReadsAgainWhileTheTimeOfItsNodeIsNotKnown() {
+    TestOperation first = incrementBoth();
+    regions.delay("Prewrite");
+    regions.distrustTime();
+    TestOperation second = incrementBoth();
+    regions.deliverDelayed();
+
+    assertEquals(List.of("1/1", "2/2"), results(List.of(first, second)));
+    assertEquals(4, sent("ReadUnits"));
+  }
+
   @Test
   void aBatchThatReadsNothingGivesOutIdsAboveThoseOfItsRegions() {
     long given = (long) at("a", new TestOperation(Mode.WRITE, null, Tx::uniqueId));
@@ -284,12 +297,8 @@ class TransactionBatchTest extends BatchFixture {
 
   /** Starts an increment of both regions that another node has handed over. */
   private Handover takeOver(RequestId request, List<RegionFailure> ends) {
-    ByteReader form = new ByteReader(new ByteWriter().u8(0xA9).u8(1).sized(bytes("z")).toByteArray());
-    Handover handover = Handover.read(form,
-        _ -> new TestOperation(Mode.WRITE, null, tx -> increment(tx, "a") + "/" + increment(tx, "z")));
-    handover.name(request);
-    regions.coordinator.takeOver(handover, ends::add);
-    return handover;
+    return takeOver(new TestOperation(Mode.WRITE, null, tx -> increment(tx, "a") + "/" + increment(tx, "z")), request,
+        ends);
   }
 
   /** What the unit's region does with a handover that is sent again. */

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.DividedRegion;
@@ -165,5 +166,17 @@ class UnusualMembersTest {
         return text(key);
       })));
     }
+  }
+
+  @Test
+  void aMemberWhoseMissNeedsNoReadingRunsAgainBeforeTheCommit() {
+    int[] runs = {0};
+    result(start(1, Set.of(), tx -> {
+      if (runs[0]++ == 0) throw NotInMemory.INSTANCE;
+      TestOperation.append("b0", "+").run(tx);
+      return "OK";
+    }));
+
+    assertEquals("+", at("b0", TestOperation.get("b0")));
   }
 }

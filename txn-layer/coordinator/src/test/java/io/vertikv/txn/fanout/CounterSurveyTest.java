@@ -11,6 +11,7 @@ import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
@@ -242,6 +243,19 @@ class CounterSurveyTest implements Transport {
     sum();
     assertEquals(List.of(range(2, 3)), sums.gaps());
     assertEquals(5, sums.counter(0));
+  }
+
+  /** A region's time may then be ahead of the wall time by any amount. */
+  @Test
+  void aRegionWithATtlIsInNoTotalWhileTheWallTimeIsNotConfirmed() {
+    regions(6);
+    leaders.get(2).nextDueMillis = loop.wallMillis() + 60_000;
+    sum();
+    time.trust = TimeTrust.UNKNOWN;
+    refreshes = 0;
+    sum();
+    assertEquals(1, refreshes);
+    assertEquals(6, sums.counter(0));
   }
 
   @Test

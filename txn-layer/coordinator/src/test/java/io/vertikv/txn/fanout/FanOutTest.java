@@ -12,14 +12,19 @@ import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys are numbers here. The regions are the true starts, and the routes may say otherwise. */
 class FanOutTest {
@@ -31,6 +36,9 @@ class FanOutTest {
   private final List<Visit> underWay = new ArrayList<>();
   private final List<Integer> covered = new ArrayList<>();
   private final List<Object> ends = new ArrayList<>();
+  /** The first keys of the parts whose visits ahead are declined. */
+  private final Set<Integer> declined = new HashSet<>();
+  private KeyRange lastVisited;
   private RouteCache routes;
   private int windowMax = 4;
   private int stopAt = KEYS;
@@ -63,8 +71,12 @@ class FanOutTest {
     FanOut.over(List.of(ranges), routes, new FanOut.Task<Integer, String>() {
       @Override
       public LoopPromise<FanOut.Answer<Integer>, String> visit(KeyRange part) {
+        lastVisited = part;
         return (answered, failed) -> underWay.add(new Visit(number(part.start()), answered, failed));
       }
+
+      @Override
+      public boolean isDeclined(Integer from) { return declined.contains(from); }
 
       @Override
       public boolean take(Integer from, KeyRange range) {
@@ -245,5 +257,36 @@ class FanOutTest {
     answerAll();
     assertEquals(keys(0, 10), covered);
     assertEquals(List.of(FanOut.End.OVERLAPPED), ends);
+  }
+
+  @Test
+  void aPartOfABatchThatAMergedRegionHasCoveredMeanwhileIsNoGap() {
+    regionsOf(10);
+    start(range(0, KEYS));
+    for (int i = 0; i < 4; i++) answer(0);
+    batchMax = KEYS;
+    answer(0);
+    starts.subSet(51, 100).clear();
+    answerAll();
+    batch.accept(from -> from >= 100);
+
+    assertEquals(List.of(), underWay);
+    assertEquals(keys(0, KEYS), covered);
+  }
+
+  /** The first three parts are declined, unanswered and, if the range goes on, written. */
+  @ParameterizedTest
+  @ValueSource(ints = {20, 100})
+  void aDeclinedWriteIsRepeatedUpToTheNextPartThatWasWrittenOrTheEndOfItsRange(int rangeEnd) {
+    regionsOf(10);
+    writes = true;
+    batchMax = KEYS;
+    declined.add(0);
+    start(range(0, rangeEnd), range(150, KEYS));
+    batch.accept(from -> from != 10);
+
+    assertEquals(range(0, 20), lastVisited);
+    answerAll();
+    assertEquals(Stream.concat(keys(0, rangeEnd).stream(), keys(150, KEYS).stream()).toList(), covered);
   }
 }

@@ -41,12 +41,17 @@ class RawScanTest {
   private static final class RegionView extends MapTx {
     KeyRange region = KeyRange.ALL;
     boolean onWorker;
+    /** So many further scans without a bound give up among deleted keys all the same. */
+    int scansThatGiveUp;
 
     @Override
     public KeyRange range() { return region; }
 
     @Override
-    public Cursor scan(KeyRange range, Direction direction) { return super.scan(range.intersect(region), direction); }
+    public Cursor scan(KeyRange range, Direction direction) {
+      if (scansThatGiveUp-- > 0) throw NotInMemory.TOMBSTONES;
+      return super.scan(range.intersect(region), direction);
+    }
 
     @Override
     public Cursor scanBounded(KeyRange range) { return super.scanBounded(range.intersect(region)); }
@@ -109,6 +114,20 @@ class RawScanTest {
     try (RawScan scan = forward(NONE)) {
       assertEquals(List.of("n"), keysOf(scan));
       assertEquals("n\0", text(scan.beyond()));
+    }
+  }
+
+  @Test
+  void aBackwardScanThatHasGivenUpBeforeItsFirstKeyTriesOnlyOnceMore() {
+    live("a", "n", "z");
+    tx.onWorker = true;
+    tx.scansThatGiveUp = 1;
+    try (RawScan scan = RawScan.of(tx, NONE, NONE, Direction.BACKWARD)) {
+      assertEquals(List.of("z", "n", "a"), keysOf(scan));
+    }
+    tx.scansThatGiveUp = 2;
+    try (RawScan scan = RawScan.of(tx, NONE, NONE, Direction.BACKWARD)) {
+      assertSame(NotInMemory.TOMBSTONES, assertThrows(NotInMemory.class, scan::next));
     }
   }
 

@@ -4,6 +4,7 @@ import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.placement.tso.TimestampRequest;
+import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.coordinate.Coordinator;
 import io.vertikv.txn.coordinate.ReadTimestamps;
@@ -12,6 +13,7 @@ import io.vertikv.txn.region.execute.RegionExecutor;
 import io.vertikv.txn.region.split.SplitChild;
 import io.vertikv.txn.region.split.SplitListener;
 import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.split.KeyUnits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,12 +47,15 @@ public final class DividedRegion {
 
   public DividedRegion(Path folder) throws IOException { this(new TestReplicas(folder)); }
 
-  public DividedRegion(TestReplicas replicas) {
+  public DividedRegion(TestReplicas replicas) { this(replicas, new SingleKeys()); }
+
+  /** @param units of the coordinator; the regions have {@link SingleKeys} */
+  public DividedRegion(TestReplicas replicas, KeyUnits units) {
     this.replicas = replicas;
     leader = replicas.leader();
     routes.put(List.of(leader.region.route()));
     coordinator = new Coordinator(
-        new Coordinator.Environment(replicas.loop, new ToTheLeader(), routes, new SingleKeys(),
+        new Coordinator.Environment(replicas.loop, new ToTheLeader(), routes, units,
             told -> TimestampRequest.of(replicas.clock, told), new ReadTimestamps(), ClusterVersion.newest()),
         new SplittableRandom(1), PATIENCE_NANOS,
         counters);
@@ -59,6 +64,11 @@ public final class DividedRegion {
   /** After a split, the coordinator then has no route for the keys of the other region. */
   public void learnOnlyTheFirstRoute() {
     routes.put(List.of(leader.region.route()));
+  }
+
+  /** The coordinator's loop does not know whether its wall time is right. */
+  public void distrustTime() {
+    replicas.loop.trust = TimeTrust.UNKNOWN;
   }
 
   /** To the region of the first key. */

@@ -5,18 +5,23 @@ import static io.vertikv.txn.region.TestOperation.get;
 import static io.vertikv.txn.region.TestOperation.put;
 import static io.vertikv.txn.region.TestOperation.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.loop.Loop;
+import io.vertikv.txn.Announcement;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Direction;
 import io.vertikv.txn.region.RegionOperation.Mode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -223,5 +228,57 @@ class RangeTransactionTest {
     assertEquals("b c d", run(open, scan("a", "e")));
     direct("o", put("o", "1"));
     assertConflict(open);
+  }
+
+  /** A second reading is no proof, so the reader gets one more check however long that reading has taken. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReaderWhoseTimeIsOverChecksItsRangesOnlyOnceMore(boolean confirmed) {
+    OpenTransaction reader = begin(scan("a", "e"));
+    List<RegionFailure> faults = new ArrayList<>(
+        Collections.nCopies(confirmed ? 1 : 2, new RegionFailure.Unavailable("no leader")));
+    regions.faults = (step, _) -> step.equals("CheckRanges") && !faults.isEmpty() ? faults.removeFirst() : null;
+    List<RegionFailure> told = new ArrayList<>();
+    reader.commit(told::add);
+    regions.delay("ReadRange");
+    regions.replicas.loop.elapse(Duration.ofNanos(DividedRegion.PATIENCE_NANOS).toMillis());
+    regions.deliverDelayed();
+    regions.replicas.loop.until(() -> !told.isEmpty());
+
+    assertEquals(confirmed ? null : new RegionFailure.Conflict(), told.getFirst());
+  }
+
+  /** Only the coordinator knows the client, whose own writes it may have asked not to hear of. */
+  @Test
+  void aCommitInOneRegionTakesTwoPhasesIfItsClientTracksKeys() {
+    OpenTransaction open = begin(put("c", "1"));
+    open.attributeTo(new Origin(1, 7, null));
+    assertNull(commit(open));
+    assertTrue(regions.steps.contains("Decision"));
+  }
+
+  @Test
+  void aCommitInOneRegionHoldsItsKeysUntilItsAnnouncementIsDelivered() {
+    List<Runnable> deliveries = new ArrayList<>();
+    OpenTransaction open = begin(put("c", "1"), new TestOperation(Mode.WRITE, null, tx -> {
+      tx.execution().afterCommit(new Announcement() {
+        @Override
+        public void run() {}
+
+        @Override
+        public void whenDelivered(Loop loop, Runnable then) { deliveries.add(then); }
+      });
+      return "OK";
+    }));
+    open.commit(_ -> {});
+    regions.replicas.loop.until(() -> !deliveries.isEmpty());
+    TestOperation later = TestOperation.append("c", "+");
+    regions.submitTo(bytes("c"), later);
+    regions.replicas.loop.elapse(100);
+
+    assertFalse(later.isDone());
+    deliveries.getFirst().run();
+    regions.replicas.loop.until(later::isDone);
+    assertEquals("1+", later.result);
   }
 }

@@ -14,10 +14,13 @@ import io.vertikv.txn.MapTx;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.action.Action;
+import io.vertikv.txn.action.Effects;
 import io.vertikv.txn.action.NamedLockStep;
+import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.ReadRange;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
+import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.split.KeyUnits;
 import java.util.ArrayList;
@@ -78,6 +81,14 @@ class ActionOperationTest {
     ReadUnits reading = new ReadUnits(ID, List.of(ReadUnits.Wanted.first(KEY)));
     new ActionOperation(reading, 1, NO_PLACE, _ -> {}).run(region);
     assertEquals(1, reading.seen().size());
+  }
+
+  @Test
+  void aRegionThatWasLeftOutRefusesAPrewrite() {
+    Prewrite prewrite = new Prewrite(ID, KEY,
+        TransactionRecord.prepared(new byte[0], List.of(), List.of(), Effects.NONE),
+        List.of());
+    assertThrows(SharedSettings.Differ.class, () -> new ActionOperation(prewrite, 1, NO_PLACE, _ -> {}).run(region));
   }
 
   @Test

@@ -29,6 +29,7 @@ public class Note implements RegionOperation, OutcomeCodec {
   public boolean over;
   /** As a session does, which submits its next commands within that call. */
   Runnable whenCompleted = () -> {};
+  Runnable whenFailed = () -> {};
 
   private Note(Mode mode, String text, Lane lane) {
     this.mode = mode;
@@ -136,6 +137,7 @@ public class Note implements RegionOperation, OutcomeCodec {
   public void failed(RegionFailure why) {
     end();
     failure = why;
+    whenFailed.run();
   }
 
   private void end() {

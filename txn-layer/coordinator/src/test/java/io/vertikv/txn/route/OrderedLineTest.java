@@ -575,4 +575,13 @@ class OrderedLineTest {
         new RegionFailure.Defect("a defect"), new RegionFailure.TooLarge(2, 1)))
       assertFalse(LeaderChannel.bounces(failure), failure::toString);
   }
+
+  @Test
+  void aReadStaysHereWhileThisReplicaFollowsAnotherLeaderThanTheRelayedOne() {
+    RouteCluster cluster = RouteCluster.ledBy(2);
+    cluster.views.get(1L).relayed(3);
+    Note read = Note.anywhere("a", null);
+    cluster.run(read);
+    assertEquals("a at 1 after 0 read", read.result);
+  }
 }

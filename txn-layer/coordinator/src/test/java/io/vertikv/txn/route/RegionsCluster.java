@@ -37,6 +37,8 @@ final class RegionsCluster implements Replicas, RouteSource {
   boolean forgetful;
   /** The cluster version has {@link io.vertikv.store.version.Feature#IDLE_ATTEMPTS_END}. */
   boolean idleAttemptsEnd = true;
+  /** The coordinator takes further operations of a lane behind those that it has. */
+  boolean collects;
   int loads;
   private final Map<Place, LocalReplica> replicas = new HashMap<>();
   private final Map<Place, Notebook.Replica> books = new HashMap<>();
@@ -91,7 +93,7 @@ final class RegionsCluster implements Replicas, RouteSource {
       }
 
       @Override
-      public boolean collects(Lane lane) { return false; }
+      public boolean collects(Lane lane) { return collects; }
 
       @Override
       public OpenTransaction begin() { throw new UnsupportedOperationException(); }

@@ -1,12 +1,15 @@
 package io.vertikv.txn.route;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.region.RegionEpoch;
 import io.vertikv.txn.fanout.FanOut;
+import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
@@ -18,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -151,5 +155,28 @@ class ReplicationWaitTest implements RegionGateway {
     wait.withdraw();
     time.pass(1_000);
     assertEquals(List.of(), told);
+  }
+
+  @Test
+  void writesThatHadEnoughCopiesAreNotLookedForInAllRegionsAgain() {
+    Loop loop = time.loop();
+    RegionLeader view = new RegionLeader();
+    view.is(1);
+    RouteCache routes = new RouteCache();
+    routes.put(List.of(new RegionRoute(1, KeyRange.ALL, RegionEpoch.FIRST, 1, List.of(1L))));
+    LocalReplica replica = new LocalReplica(1, 1, loop, this, null, null, view);
+    RegionRouter router = new RegionRouter(loop, new RouteNetwork(time, _ -> null), _ -> replica, routes, (_, _) -> {},
+        RouteConfig.defaults(), new Random(1));
+    Lane lane = new Lane();
+    lane.written().anywhere();
+    router.awaitCopies(lane, 2, told::add);
+    time.settle();
+    looks.getFirst().codec().recall(new ByteWriter().u8(1).sized(KeyRange.ALL.end()).varint(1).varint(2).toByteArray());
+    looks.getFirst().completed();
+    time.settle();
+
+    assertEquals(List.of(2), told);
+    assertNotEquals(List.of(KeyRange.ALL), lane.written().ranges(2));
+    assertEquals(List.of(KeyRange.ALL), lane.written().ranges(3));
   }
 }

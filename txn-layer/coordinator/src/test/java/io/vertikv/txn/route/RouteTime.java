@@ -1,6 +1,7 @@
 package io.vertikv.txn.route;
 
 import io.vertikv.store.loop.Loop;
+import io.vertikv.store.loop.TimeTrust;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.PriorityQueue;
@@ -12,6 +13,7 @@ public final class RouteTime {
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private final PriorityQueue<Timer> timers = new PriorityQueue<>(
       Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::number));
+  public TimeTrust trust = TimeTrust.CONFIRMED;
   private long nanos = 1_000_000_000L;
   long timersMade;
   private Loop running;
@@ -67,6 +69,9 @@ public final class RouteTime {
 
     @Override
     public long wallMillis() { return nanos / 1_000_000; }
+
+    @Override
+    public TimeTrust timeTrust() { return trust; }
 
     @Override
     public boolean inLoop() { return true; }

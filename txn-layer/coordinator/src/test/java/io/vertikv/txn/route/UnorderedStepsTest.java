@@ -1,5 +1,6 @@
 package io.vertikv.txn.route;
 
+import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -8,12 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.route.wire.PortableOperation;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Texts stand for the steps of transactions. */
 class UnorderedStepsTest {
   private static final long FIRST = RouteCluster.REGION;
+  private static final RegionFailure FULL = new RegionFailure.DiskFull("no room");
   private final RegionsCluster cluster = new RegionsCluster();
 
   private static Note write(String text) { return Note.on(Mode.WRITE, text, null, 0, false); }
@@ -159,5 +163,32 @@ class UnorderedStepsTest {
     step(late);
     cluster.time.pass(5_200);
     assertInstanceOf(RegionFailure.Unavailable.class, late.failure);
+  }
+
+  /** Returns what the handover is told when the first region's leader refuses all that reaches the region. */
+  private List<RegionFailure> endsAtRefusingRegion(long leader, List<PortableOperation> members, String destination) {
+    cluster.lead(FIRST, leader);
+    cluster.book(FIRST, leader).failing = FULL;
+    List<RegionFailure> ends = new ArrayList<>();
+    Handover handover = Handover.of(bytes("a"), members, true, ends::add);
+    handover.sendFirstTo(bytes(destination));
+    cluster.router.steps().submit(handover);
+    cluster.router.steps().flush();
+    cluster.time.settle();
+    return ends;
+  }
+
+  @Test
+  void aHandoverGoesToItsAnchorAtOnceIfTheRegionOfItsDestinationIsNotKnown() {
+    cluster.split("m");
+    cluster.hear("a");
+    assertEquals(List.of(FULL), endsAtRefusingRegion(1, List.of(Note.write("w")), "x"));
+    assertEquals(0, cluster.loads);
+  }
+
+  /** A coordinator answers when the last member has ended, so it would never answer this one. */
+  @Test
+  void aHandoverWithoutMembersGoesToItsRegionAndToNoCoordinator() {
+    assertEquals(List.of(FULL), endsAtRefusingRegion(2, List.of(), "a"));
   }
 }

@@ -29,4 +29,11 @@ class StageHostTest {
     RegionFailure tooLong = RegionFailure.Busy.replyTooLong(70 << 20);
     assertEquals(List.of(tooLong), toldOf(tooLong));
   }
+
+  @Test
+  void aStepOutlastsAFailover() {
+    for (RegionFailure failure : List.of(new RegionFailure.NotLeader(0), new RegionFailure.Unavailable("no leader"),
+        new RegionFailure.Unknown("the connection was lost")))
+      assertEquals(List.of(), toldOf(failure));
+  }
 }

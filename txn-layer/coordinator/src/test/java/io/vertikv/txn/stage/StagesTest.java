@@ -47,7 +47,7 @@ class StagesTest {
   private Function<Action, RegionFailure> refusal = _ -> null;
   private long stepMillis = 1;
 
-  /** Copies the rows of its sources, and has their first values as its result. The value "?" is unreadable, and "!" meets a defect. */
+  /** Copies the rows of its sources, and has their first values as its result. The value "?" is unreadable, and "!" meets a defect. The rows of "-" are left out. */
   private record Union(String target, List<String> names) implements StagedWrite {
     Union(String target, String... names) { this(target, List.of(names)); }
 
@@ -67,7 +67,7 @@ class StagesTest {
         if (result.equals("!")) throw new IllegalStateException("a defect");
         OverlayCursor.Entry next = inputs.getFirst().next();
         if (next == null) inputs.removeFirst();
-        else copy(next.value(), id, rows);
+        else if (!result.equals("-")) copy(next.value(), id, rows);
         return inputs.isEmpty() ? bytes(result) : null;
       };
     }
@@ -263,5 +263,34 @@ class StagesTest {
     }
     stages.want(new Union("t", "a", "b", "c"));
     assertInstanceOf(RegionFailure.TooLarge.class, prepare());
+  }
+
+  @Test
+  void aRefusedCheckOfCompleteRowsFailsTheOperation() {
+    source("a", 1);
+    Union write = new Union("t", "a");
+    assertNotNull(stage(write));
+    RegionFailure full = new RegionFailure.DiskFull("no room");
+    List<RegionFailure> faults = new ArrayList<>(List.of(full));
+    refusal = _ -> faults.isEmpty() ? null : faults.removeFirst();
+
+    assertEquals(full, prepare());
+    assertNull(find(write));
+  }
+
+  /** As an intersection of large sets without a common member does. */
+  @Test
+  void aWriteThatOnlyReadsForLongerThanItsLifeKeepsItsRecordAlive() {
+    source("-", 400);
+    long beganMillis = loop.wallMillis();
+    stepMillis = 2_000;
+    refusal = _ -> {
+      Map.Entry<byte[], byte[]> record = region.data().ceilingEntry(bytes("t"));
+      assertTrue(record == null || StageRecord.decode(record.getValue()).deadlineMillis() > loop.wallMillis());
+      return null;
+    };
+
+    assertEquals(List.of(), rowsOf(stage(new Union("t", "-"))));
+    assertTrue(loop.wallMillis() - beganMillis > StageStep.LIFE_MILLIS);
   }
 }

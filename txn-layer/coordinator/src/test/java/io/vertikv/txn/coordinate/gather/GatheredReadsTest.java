@@ -25,11 +25,11 @@ import io.vertikv.txn.UnitCondition;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.action.RegionScan;
+import io.vertikv.txn.region.CollectionKeys;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.Rows;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.VirtualRegionLoop;
-import io.vertikv.txn.split.KeyUnits;
 import io.vertikv.txn.stage.StageHost;
 import io.vertikv.txn.stage.Stages;
 import java.util.ArrayList;
@@ -48,47 +48,9 @@ class GatheredReadsTest {
   private static final SingleKeys SINGLE = new SingleKeys();
   private static final byte[] A = bytes("a");
   private static final byte[] ROW = SINGLE.record(A, bytes("row"));
-  private static final KeyRange WALKABLE = new KeyRange(A, bytes("x"));
+  private static final KeyRange WALKABLE = new CollectionKeys().walkable();
 
   private final GatheredTx tx = begin();
-
-  /** The value "set" stands for a collection, and the unit "library" is read mostly. */
-  private record Units() implements KeyUnits {
-    @Override
-    public byte[] startOf(byte[] key) { return SINGLE.startOf(key); }
-
-    @Override
-    public byte[] endOf(byte[] start) { return SINGLE.endOf(start); }
-
-    @Override
-    public byte[] record(byte[] start, byte[] name) { return SINGLE.record(start, name); }
-
-    @Override
-    public KeyRange walkable() { return WALKABLE; }
-
-    @Override
-    public byte[] outline(byte[] value) { return value; }
-
-    @Override
-    public byte[] possibleIn(KeyRange region) { return region.start(); }
-
-    @Override
-    public byte[] borderBetween(byte[] before, byte[] start) { return null; }
-
-    @Override
-    public boolean isReadMostly(byte[] start) { return text(start).equals("library"); }
-
-    @Override
-    public boolean hasRows(byte[] start, byte[] value) { return text(value).equals("set"); }
-
-    @Override
-    public boolean isUnexpired(byte[] start, byte[] value, long nowMillis) { return SINGLE.isPlain(start, value); }
-
-    @Override
-    public long expireAtMillis(byte[] start, byte[] first, byte[] key, byte[] value) {
-      return SINGLE.expireAtMillis(start, first, key, value);
-    }
-  }
 
   /** Makes no rows, and has a result. */
   private record EmptyCopy() implements StagedWrite {
@@ -103,7 +65,7 @@ class GatheredReadsTest {
   }
 
   private static GatheredTx begin() {
-    GatheredTx fresh = new GatheredTx(new Units(), SharedSettings.NONE, 1_000, 1, ClusterVersion.newest());
+    GatheredTx fresh = new GatheredTx(new CollectionKeys(), SharedSettings.NONE, 1_000, 1, ClusterVersion.newest());
     fresh.begin();
     return fresh;
   }
@@ -408,5 +370,53 @@ class GatheredReadsTest {
     assertNull(tx.regionOf(unit));
     assertEquals(0, tx.counter(0));
     assertEquals(KeyRange.ALL, tx.regionOf(unit).range);
+  }
+
+  @Test
+  void aRunThatHasPassedOverAMissStagesNothingUntilThatIsRead() {
+    Stages stages = new Stages();
+    tx.stageIn(stages, 1);
+    assertThrows(NotInMemory.class, () -> tx.get(A));
+    assertThrows(NotInMemory.class, () -> tx.stage(new EmptyCopy()));
+    assertFalse(stages.hasWanted());
+  }
+
+  @Test
+  void aPrefetchAsksForARowTogetherWithItsUnknownUnit() {
+    assertThrows(NotInMemory.class, () -> tx.prefetch(List.of(ROW)));
+    assertEquals(List.of("a", text(ROW)), wanted());
+  }
+
+  /** Of the watched unit "a". @param value null: it is absent */
+  private static ReadUnits watched(String value, long absentVersion) {
+    ByteWriter outcome = new ByteWriter();
+    reading(A, value == null ? null : bytes(value), 0).writeOutcome(outcome);
+    ReadUnits reading = new ReadUnits(ID, List.of(ReadUnits.Wanted.first(A)));
+    reading.watch(List.of(A));
+    reading.readOutcome(new ByteReader(outcome.u64(absentVersion).toByteArray()));
+    return reading;
+  }
+
+  @ParameterizedTest
+  @CsvSource({", 5, true", ", 6, false", "1, 5, false"})
+  void aRunRestsOnAnAbsentKeyOnlyUntilAReadingShowsThatItMayHaveCome(String value, long absentVersion, boolean same) {
+    tx.known().learn(watched(null, 5), true);
+    assertTrue(tx.stayedAbsent(List.of(A), new long[]{5}));
+
+    assertEquals(same, tx.known().learn(watched(value, absentVersion), true));
+    assertEquals(same, tx.known().get(Bytes.of(A)).mustStayAbsent);
+  }
+
+  /** The key would get its version only with the commit of the batch. */
+  @Test
+  void aMemberThatWatchesAKeyThatAnEarlierMemberHasWrittenNeedsABatchOfItsOwn() {
+    share(_ -> null);
+    tx.known().learn(watched(null, 5), true);
+    tx.put(A, bytes("1"));
+    tx.endMember();
+    tx.beginMember(2);
+
+    assertThrows(NotInMemory.class, () -> tx.absentVersions(List.of(A)));
+    assertTrue(tx.needsOwnBatch());
   }
 }

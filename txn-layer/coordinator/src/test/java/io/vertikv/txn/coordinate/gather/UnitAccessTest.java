@@ -22,10 +22,14 @@ class UnitAccessTest {
 
   private final GatheredTx tx = new GatheredTx(UNITS, SharedSettings.NONE, 1_000, 1, ClusterVersion.newest());
 
-  private boolean mayCommitAfter(Consumer<GatheredTx> rest) {
+  private void begin() {
     for (String unit : List.of("a", "z")) tx.access().assumeAbsent(Bytes.utf8(unit));
     tx.begin();
     tx.beginMember(1);
+  }
+
+  private boolean mayCommitAfter(Consumer<GatheredTx> rest) {
+    begin();
     tx.put(bytes("a"), bytes("1"));
     rest.accept(tx);
     tx.endMember();
@@ -50,4 +54,11 @@ class UnitAccessTest {
   @ParameterizedTest
   @MethodSource("runsThatDependOnOldValues")
   void anythingElseNeedsAReading(Consumer<GatheredTx> rest) { assertFalse(mayCommitAfter(rest)); }
+
+  @Test
+  void aRunThatHasWrittenNothingNeedsAReading() {
+    begin();
+    tx.endMember();
+    assertFalse(tx.access().onlyWrotePlainValues(tx));
+  }
 }

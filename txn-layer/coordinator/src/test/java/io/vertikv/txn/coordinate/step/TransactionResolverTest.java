@@ -7,8 +7,8 @@ import io.vertikv.store.bytes.ByteReader;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.Version;
-import io.vertikv.txn.action.Decision.Intent;
 import io.vertikv.txn.action.Decision;
+import io.vertikv.txn.action.Decision.Intent;
 import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
@@ -41,6 +41,8 @@ class TransactionResolverTest implements RegionGateway {
   private int unreachable = -1;
   /** The record whose region does not know its timestamp yet; -1: none. */
   private int undecided = -1;
+  /** So many further commits leave the primary prepared. */
+  private int ignoredCommits;
 
   private static byte[] key(int record) { return new ByteWriter().u64(record).toByteArray(); }
 
@@ -67,7 +69,8 @@ class TransactionResolverTest implements RegionGateway {
     Intent intent = Intent.values()[body.toByteArray()[1]];
     int record = (int) new ByteReader(decision.key()).u64();
     if (record == 0 && intent == Intent.CHECK) checksOfPrimary++;
-    if (states.get(record) == State.PREPARED && intent == Intent.COMMIT) states.set(record, State.COMMITTED);
+    boolean commits = intent == Intent.COMMIT && (record != 0 || ignoredCommits-- <= 0);
+    if (states.get(record) == State.PREPARED && commits) states.set(record, State.COMMITTED);
     if (states.get(record) == State.PREPARED && intent == Intent.ROLLBACK) states.set(record, State.ROLLED_BACK);
     int others = record == 0 && states.get(0) != State.ROLLED_BACK ? states.size() - 1 : 0;
     ByteWriter outcome = new ByteWriter().u8((int) states.get(record).dueMillis())
@@ -180,5 +183,16 @@ class TransactionResolverTest implements RegionGateway {
     undecided = -1;
     report(0, 1);
     assertAllAre(State.COMMITTED);
+  }
+
+  /** A region that has begun to keep history does so, until it is told the transaction's timestamp. */
+  @Test
+  void aPrimaryThatStaysPreparedIsCommittedAfterAllRecordsWereAskedAgain() {
+    prepare(3);
+    ignoredCommits = 1;
+    int[] releases = {0};
+    resolvers.getFirst().findTsAndCommit(key(0), () -> releases[0]++);
+    assertAllAre(State.COMMITTED);
+    assertEquals(1, releases[0]);
   }
 }

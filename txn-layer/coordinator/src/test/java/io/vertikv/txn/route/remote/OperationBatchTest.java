@@ -20,12 +20,14 @@ import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import io.vertikv.store.version.NodeVersion;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.coordinate.SecondLoop;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionGateway;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.role.OperationTrait;
 import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.OperationBatchSender;
@@ -34,9 +36,9 @@ import io.vertikv.txn.route.RegionRouter;
 import io.vertikv.txn.route.RouteConfig;
 import io.vertikv.txn.route.RouteTime;
 import io.vertikv.txn.route.cache.RouteCache;
+import io.vertikv.txn.route.wire.OperationBatchRequest;
 import io.vertikv.txn.route.wire.OperationBatchRequest.Item;
 import io.vertikv.txn.route.wire.OperationBatchRequest.Pace;
-import io.vertikv.txn.route.wire.OperationBatchRequest;
 import io.vertikv.txn.route.wire.OperationBatchResponse;
 import io.vertikv.txn.route.wire.OperationReader;
 import io.vertikv.txn.route.wire.OperationRequest;
@@ -531,5 +533,24 @@ class OperationBatchTest implements Transport, RegionGateway {
     servers.get(1L).run(new OperationBatchRequest(Pace.SHORT_READS, List.of(question)), home, _ -> {});
     time.settle();
     assertEquals(Set.of(0), batchedIds.keySet());
+  }
+
+  @Test
+  void aBatchWhoseTimeIsOverBeforeItsLoopGetsToItIsAnsweredOnceAndStartsNothing() {
+    regions(1);
+    VirtualRegionLoop clock = new VirtualRegionLoop();
+    SecondLoop caller = new SecondLoop(clock);
+    caller.busy = true;
+    List<OperationBatchResponse> answers = new ArrayList<>();
+    servers.get(1L).run(new OperationBatchRequest(Pace.SHORT_READS, List.of(new Item(0, null, Bytes.of(key(0))))),
+        caller,
+        answers::add);
+    clock.elapse(Pace.SHORT_READS.waitMillisMax());
+    caller.goOn();
+    clock.elapse(1);
+    time.settle();
+
+    assertEquals(List.of(OperationBatchResponse.NOTHING_DONE), answers);
+    assertEquals(0, runs);
   }
 }

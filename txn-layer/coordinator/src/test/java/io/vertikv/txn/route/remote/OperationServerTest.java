@@ -5,7 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.txn.Waiter;
+import io.vertikv.txn.region.RegionGateway;
+import io.vertikv.txn.region.RegionOperation;
+import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.WaitingOperation;
+import io.vertikv.txn.region.role.OperationTrait;
+import io.vertikv.txn.route.LocalReplica;
 import io.vertikv.txn.route.RouteConfig;
+import io.vertikv.txn.route.wire.WaitRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class OperationServerTest {
@@ -32,5 +44,36 @@ class OperationServerTest {
     orders.of(1, (1L << 32) - 1, 0);
     assertEquals(3, orders.count());
     assertSame(order, orders.of(1, 0, 0));
+  }
+
+  /** An operation of a client would be refused while a script is busy with its key. */
+  @Test
+  void aWaitHasAllTraitsOfItsOperationButThatOfAClient() {
+    final class Pop extends TestOperation implements WaitingOperation {
+      private final Waiter place = new Waiter();
+
+      Pop() { super(Mode.WRITE, null, _ -> "OK"); }
+
+      @Override
+      public Waiter waiter() { return place; }
+
+      @Override
+      public boolean is(OperationTrait trait) {
+        return trait == OperationTrait.OF_CLIENT || trait == OperationTrait.MAY_COMPUTE_MUCH;
+      }
+    }
+    List<RegionOperation> served = new ArrayList<>();
+    RegionGateway region = new RegionGateway() {
+      @Override
+      public void submit(RegionOperation operation) { served.add(operation); }
+
+      @Override
+      public void flush() {}
+    };
+    new WaitServer(_ -> new Pop()).asked(2, WaitRequest.decode(WaitRequest.wait(1, 7, 1, new byte[1])),
+        new LocalReplica(1, 1, null, region, null, null, null), _ -> {});
+
+    assertEquals(List.of(OperationTrait.MAY_COMPUTE_MUCH),
+        Stream.of(OperationTrait.values()).filter(served.getFirst()::is).toList());
   }
 }
