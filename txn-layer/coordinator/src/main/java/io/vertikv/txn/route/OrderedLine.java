@@ -356,8 +356,7 @@ final class OrderedLine implements RemoteSender.Listener {
 
   /** Never acts within the call of the one that has just refused: it may be in the middle of refusing more. */
   private void afterLanding() {
-    boolean home = flying == 0 && !(leaving && replicaReads.underWay() > 0);
-    if (state == State.DRAINING && home && !turning) {
+    if (state == State.DRAINING && areAllBack() && !turning) {
       turning = true;
       loop.execute(this::turn);
     } else if (state == State.FLOWING && next != null && !leadsHere()) {
@@ -367,12 +366,19 @@ final class OrderedLine implements RemoteSender.Listener {
     flushLocal();
   }
 
+  /** A line that leaves also waits for the reads of this store's replica, behind which operations of their lanes are kept. */
+  private boolean areAllBack() {
+    return flying == 0 && !(leaving && replicaReads.underWay() > 0);
+  }
+
   private void turn() {
     turning = false;
-    if (state != State.DRAINING || flying > 0 || leaving && replicaReads.underWay() > 0) return;
+    if (state != State.DRAINING || !areAllBack()) return;
     for (PendingOperation each : overtaken.find()) finish(each, OVERTAKEN);
     next = line.first();
     expire();
+    // A client that hears of a failure submits its next operation at once, and the router may then make this line leave.
+    if (!areAllBack()) return;
     state = State.RESTING;
     target = 0;
     if (leaving) left();
