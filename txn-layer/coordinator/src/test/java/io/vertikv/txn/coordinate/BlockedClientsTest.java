@@ -24,10 +24,13 @@ import io.vertikv.txn.action.Effects;
 import io.vertikv.txn.action.Lock;
 import io.vertikv.txn.action.Prewrite;
 import io.vertikv.txn.action.TransactionRecord;
+import io.vertikv.txn.region.CollectionKeys;
 import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.TestOperation;
+import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.region.role.OperationTrait;
 import java.io.IOException;
@@ -55,8 +58,10 @@ class BlockedClientsTest {
   private VirtualRegionLoop loop;
 
   @BeforeEach
-  void split() throws IOException {
-    regions = new DividedRegion(folder);
+  void split() throws IOException { use(new DividedRegion(folder)); }
+
+  private void use(DividedRegion divided) {
+    regions = divided;
     loop = regions.replicas.loop;
     regions.leader.run(put("a", "0"), put("z", "0"));
     regions.splitKnown("m");
@@ -398,5 +403,48 @@ class BlockedClientsTest {
 
     assertEquals("x", resultSoon(blocked));
     assertNull(resultSoon(pop));
+  }
+
+  private static String readWithRow(Tx tx, String key) {
+    tx.get(new SingleKeys().record(bytes(key), bytes("row")));
+    return text(tx.get(bytes(key)));
+  }
+
+  /** Otherwise each push to a queue with idle workers would need a commit of its own. A longer value has more elements. */
+  @ParameterizedTest
+  @CsvSource({", xx", "xxx, xxx", "x, xx"})
+  void anotherConnectionSharesTheBatchOfAPushUnlessItTakesElementsAway(String written, String served)
+      throws IOException {
+    use(new DividedRegion(TestReplicas.single(folder.resolve("lists")), new CollectionKeys()));
+    TestOperation blocked = block("q", tx -> pop(tx, "q"));
+    coordinate(null, false, tx -> write(tx, "q", "xx"), "a", "q");
+    TestOperation other = coordinate(null, false,
+        tx -> written == null ? readWithRow(tx, "q") : write(tx, "q", written), "a", "q");
+
+    assertEquals(served, resultSoon(blocked));
+    assertEquals(written == null ? "xx" : written, resultSoon(other));
+  }
+
+  @Test
+  void aPopStaysBehindTheBlockedClientWhenAMemberBetweenItAndThePushHasToReadMore() {
+    TestOperation blocked = block("q", tx -> pop(tx, "q"));
+    coordinate(null, false, tx -> write(tx, "q", "x"), "a", "q");
+    coordinate(null, false, tx -> readWithRow(tx, "a"), "a");
+    TestOperation pop = coordinate(null, false, tx -> pop(tx, "q"), "a", "q");
+
+    assertEquals("x", resultSoon(blocked));
+    assertNull(resultSoon(pop));
+  }
+
+  /** As EXISTS does, it reads only the row that the push has written. */
+  @Test
+  void aReadBehindAPushOfItsConnectionFindsThatTheBlockedClientWasServed() {
+    TestOperation blocked = block("q", tx -> pop(tx, "q"));
+    Lane lane = new Lane();
+    coordinate(lane, false, tx -> write(tx, "q", "x"), "a", "q");
+    TestOperation read = coordinate(lane, false, tx -> text(tx.get(bytes("q"))), "a", "q");
+
+    assertEquals("x", resultSoon(blocked));
+    assertNull(resultSoon(read));
   }
 }

@@ -95,7 +95,7 @@ public final class KnownUnits {
   boolean isShared() { return carried != null; }
 
   /** Null: it is not known. */
-  GatheredUnit get(Bytes start) { return known.get(start); }
+  public GatheredUnit get(Bytes start) { return known.get(start); }
 
   Collection<GatheredUnit> all() { return known.values(); }
 
