@@ -144,7 +144,11 @@ final class BatchScheduler {
     UnitClaims.Collector collector = home.claims().collector;
     if (collector == null || collector.home() == home || collector.untilNanos() - home.loop().nanoTime() < 0) return;
     List<MemberPipeline> leaving = new ArrayList<>();
-    writers.removeIf(pipeline -> pipeline.detours == 0 && shares(pipeline.first()) && leaving.add(pipeline));
+    for (int left = writers.size(); left > 0; left--) {
+      MemberPipeline pipeline = writers.remove();
+      if (pipeline.detours == 0 && shares(pipeline.first())) leaving.add(pipeline);
+      else writers.add(pipeline);
+    }
     for (MemberPipeline pipeline : leaving) pipeline.detours++;
     collector.home().loop().execute(() -> leaving.forEach(collector.home().scheduler()::submit));
   }
@@ -292,7 +296,10 @@ final class BatchScheduler {
       boolean mayBeOverdue = own != null && lineup.lateUnit == null;
       // The next overdue batch would pass a follower of this one, until the follower is overdue too. All those batches would stay small.
       if (mayBeOverdue && here && other.hasTakenOver() && !overdue.isEmpty()) return overdue.add(pipeline);
-      if (!stillInLine && ++pipeline.detours > DETOURS_MAX) return mayBeOverdue && overdue.add(pipeline);
+      if (!stillInLine && ++pipeline.detours > DETOURS_MAX) {
+        if (mayBeOverdue) overdue.add(pipeline);
+        return mayBeOverdue;
+      }
       pipeline.awaited = unit;
       if (here) other.followers.add(pipeline);
       else other.owner.loop().execute(() -> other.owner.scheduler().submit(pipeline));

@@ -125,7 +125,7 @@ final class PrewritePhase {
   /** After a loss, the parts that had to wait for their turn are not sent. */
   private void prewriteAll(int atOnce) {
     StepWindow.send(parts, atOnce, (part, ended) -> {
-      if (!all && parts.size() > atOnce) {
+      if (!all) {
         partEnded();
         ended.run();
         return;

@@ -171,7 +171,6 @@ public final class StoreSurvey<Q extends StoreSurvey.Query<A>, A extends StoreSu
     }
 
     private void end() {
-      if (over) return;
       over = true;
       timer.cancel();
       then.accept(answers, proof);

@@ -31,8 +31,8 @@ final class SyncedWait implements ReplicationWaitHandle {
   private RouteCache known;
   /** Null: all is on enough stores. */
   private ReplicationWait copies;
-  /** Changes with each beginning. */
-  private Set<Long> synced = new HashSet<>();
+  /** Since the last beginning. The next one comes only when all stores have answered. */
+  private final Set<Long> synced = new HashSet<>();
   /** The most disks that were found at any time. */
   private int most;
   /** Those that have it already were asked: should the time pass, they are what is told. */
@@ -71,12 +71,11 @@ final class SyncedWait implements ReplicationWaitHandle {
     Set<Long> asked = new HashSet<>();
     holders.forEach(each -> asked.addAll(each.stores()));
     Set<Long> unheard = new HashSet<>(asked);
-    Set<Long> round = new HashSet<>();
-    synced = round;
+    synced.clear();
     for (long store : asked) syncs.ask(store, yes -> {
-      if (over || synced != round) return;
+      if (over) return;
       unheard.remove(store);
-      if (yes) round.add(store);
+      if (yes) synced.add(store);
       most = Math.max(most, least(holders));
       if (wanted == MAJORITY ? holders.stream().allMatch(this::isDurable) : most >= wanted) end();
       else if (unheard.isEmpty()) loop.schedule(pauseMillis, this::again);

@@ -104,7 +104,6 @@ public final class TimelineClient implements Timelines {
     }
 
     private void end(Outcome outcome) {
-      if (done == null) return;
       Consumer<Outcome> waiter = done;
       done = null;
       timeout.cancel();

@@ -121,9 +121,10 @@ final class JointCommit {
     return true;
   }
 
+  /** Runs once, after the last vote. */
   private void decided(boolean confirmed) {
-    if (confirmed) advance(Stage.WRITING, Stage.CONFIRMED);
-    else if (advance(Stage.WRITING, Stage.ENDED)) tellFailure(request.listener()::inDoubt);
+    advance(Stage.WRITING, confirmed ? Stage.CONFIRMED : Stage.ENDED);
+    if (!confirmed) tellFailure(request.listener()::inDoubt);
     onRegionsFree.accept(this);
     tellIfCommitted();
   }

@@ -211,7 +211,6 @@ public final class OperationBatchServer implements RequestDispatcher.RequestHand
     }
 
     private void answer() {
-      if (answered) return;
       answered = true;
       timer.cancel();
       if (fromStore != store) unanswered.remove(this);
