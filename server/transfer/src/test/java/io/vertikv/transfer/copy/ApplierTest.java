@@ -177,4 +177,35 @@ class ApplierTest {
     assertEquals(List.of("t0 0 2 INCR c", "t1 0 2 INCR a"), commits);
     assertEquals(List.of(true, false), partial);
   }
+
+  @Test
+  void aStandbyAppliesThePartsOfATransactionInWindowsOfTheUsualSize() throws IOException {
+    WindowSize size = WindowSize.ofTool();
+    size.failed(4);
+    try (Applier applier = new Applier(cluster.link(), "name", new Applier.Policy() {
+      @Override
+      public void lost(String what) { lost.add(what); }
+
+      @Override
+      public boolean isExact() { return true; }
+
+      @Override
+      public String within(String whole, long commands) { return whole + "/" + commands; }
+    }, size)) {
+      applier.addInParts(Stream.of("a", "b", "c").map(key -> WriteCommand.of(0, "DEL", key)).iterator()::next, 3, "t0");
+    }
+    assertEquals(List.of("t0/2 0 2 DEL a 0 2 DEL b", "t0 0 2 DEL c"), commits);
+  }
+
+  @Test
+  void aFlushThatHasMetTheCheckpointOfAnotherClientIsNotTakenForDone() throws IOException {
+    // The other client has removed its checkpoint again when the applier looks.
+    cluster.on("REPLAY name ", "+QUEUED")
+        .on("EXEC", List.of("-CHECKPOINT it is another one", "-ERR not run", "-ERR not run"));
+    try (Applier applier = applier()) {
+      applier.add(List.of(WriteCommand.of(0, "FLUSHALL")), "t0");
+      assertEquals("", applier.checkpoint());
+    }
+    assertEquals(List.of("failed FLUSHALL: ERR not run"), lost);
+  }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.replay.BatchedKey;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.type.WriteCommand;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a loader does with keys and batches that the cluster does not take. */
@@ -106,5 +108,34 @@ class BulkLoaderRefusalsTest {
         assertEquals(i > selected, heard.get(i).startsWith("RESTORE-PART 1:"));
     assertEquals(40, Set.copyOf(cluster.heard("RESTORE-PART")).size());
     assertEquals(List.of(), lost);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"RESTORE-KEYS, true", "DEL, true", "NONE, false"})
+  void aLoadWithoutDeadlinesKnowsWhetherAnyOfItsTriesMayRunLate(String unanswered, boolean late) throws IOException {
+    cluster.on("RESTORE-KEYS", 1).on(unanswered, "-UNKNOWN perhaps", 1);
+    try (BulkLoader loader = new BulkLoader(cluster, 1, 64 << 10, lost::add)) {
+      loader.addString(0, "stored".getBytes(UTF_8), new byte[1], 0);
+      loader.addString(0, "refused".getBytes(UTF_8), new byte[2_000], 0);
+      loader.finish();
+      assertEquals(late, loader.mayRunLate());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSenderThatIsStoppedOrInterruptedBeginsNoFurtherBatch(boolean interrupted) {
+    SortBuffer buffer = new SortBuffer(64 << 10);
+    for (byte key = 0; key < 2; key++) buffer.add(0, new BatchedKey(new byte[]{key}, 0, false, new byte[600]));
+    buffer.sort();
+    try (ShareSender sender = new ShareSender(cluster.link(), 1_000, (_, why) -> lost.add(why))) {
+      cluster.answering("RESTORE-KEYS", _ -> {
+        if (interrupted) Thread.currentThread().interrupt();
+        else sender.stop();
+        return 1;
+      });
+      assertFails("it was stopped", sender.start(buffer, buffer.divide(1).getFirst())::await);
+    }
+    assertEquals(1, cluster.heard("RESTORE").size());
   }
 }

@@ -62,6 +62,7 @@ public final class CannedServer implements RespLink.Opener, Closeable {
   private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
   private final CopyRuntime runtime = new VirtualPauses();
   private final Script script;
+  private volatile Closeable atClose = () -> {};
 
   public CannedServer() { this(_ -> RespReply.error("ERR unknown command")); }
 
@@ -105,6 +106,12 @@ public final class CannedServer implements RespLink.Opener, Closeable {
     return this;
   }
 
+  /** Runs this on the thread of each client that closes a connection in memory. */
+  public CannedServer whenClosed(Closeable action) {
+    atClose = action;
+    return this;
+  }
+
   /** The commands so far that begin with this text. */
   public synchronized List<String> heard(String start) {
     return heard.stream().filter(line -> line.startsWith(start)).toList();
@@ -128,7 +135,7 @@ public final class CannedServer implements RespLink.Opener, Closeable {
         replies.add(answered.toByteArray());
       }
     };
-    return new RespLink(replies, requests, () -> {});
+    return new RespLink(replies, requests, () -> atClose.close());
   }
 
   /** Serves on a new port until {@link #close}. */

@@ -7,19 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.index.CatalogCommands;
+import io.vertikv.redis.keyspace.KeySpaces;
+import io.vertikv.redis.keyspace.OrderedKeySpace;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.resp.change.RegionTask;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Which refusals a link and its users wait out, pass over or pass on. */
 class ClusterLinkTest {
@@ -130,5 +135,59 @@ class ClusterLinkTest {
       assertFails("ERR other", () -> lease.confirm(link));
       assertFails("has lapsed", () -> lease.confirm(link));
     }
+  }
+
+  @Test
+  void aConnectionThatBreaksAtItsFirstCommandIsClosedAndNotHandedOut() {
+    AtomicLong closed = new AtomicLong();
+    node.on("ALLOW-OOM", CannedServer.HANG_UP).whenClosed(closed::incrementAndGet);
+    assertThrows(EOFException.class, node.allowingOom()::open);
+    assertEquals(1, closed.get());
+  }
+
+  @Test
+  void anOptionalKeySpaceIsEmptyOnlyIfTheClusterIsTooOldForIt() throws IOException {
+    OrderedKeySpace optional = new OrderedKeySpace(KeySpaces.RAW.units(), "NEW", List.of()) {
+      @Override
+      public boolean isOptional() { return true; }
+
+      @Override
+      public WriteCommand commandFor(byte[] row, byte[] value) { return null; }
+    };
+    node.on("NEW.SCAN", "-ERR unknown command", "-NOPERM no");
+    assertFalse(link.hasRows(optional));
+    assertFails("NOPERM", () -> link.hasRows(optional));
+  }
+
+  @Test
+  void aWriteThatTheFenceRefusesIsSentAgainIfAnotherLinkHasRenewedTheToken() throws IOException {
+    WriterToken token = risingToken();
+    CannedServer restored = new CannedServer(_ -> {
+      if (token.current() == 2) return RespReply.OK;
+      token.spend(1);
+      assertEquals(2, token.current());
+      return RespReply.error(ErrorKind.INCOMPLETE_COPY.text("a restore"));
+    }).on("STANDBY WRITER", "+OK");
+    new ClusterLink(restored.under(token)).call("A");
+    assertEquals(List.of("STANDBY WRITER 1", "A", "STANDBY WRITER 2", "A"), restored.heard(""));
+  }
+
+  @Test
+  @Timeout(60)
+  void aLinkWaitsForTheRenewalThatAnotherThreadHasBegun() throws IOException {
+    CopyRuntime runtime = node.runtime();
+    AtomicLong tokens = new AtomicLong(1);
+    CompletableFuture<Void> begun = new CompletableFuture<>();
+    WriterToken token = new WriterToken(runtime, 1, () -> {
+      // The clock moves when the test's thread pauses.
+      if (begun.complete(null)) while (runtime.nanoTime() == 0) Thread.onSpinWait();
+      return tokens.incrementAndGet();
+    });
+    token.spend(1);
+    CopyJob other = new CopyJob(runtime, "other link", token::current);
+    begun.join();
+    assertEquals(2, token.current());
+    other.await();
+    assertEquals(2, tokens.get());
   }
 }

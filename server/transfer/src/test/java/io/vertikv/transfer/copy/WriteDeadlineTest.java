@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
+import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -175,5 +176,33 @@ class WriteDeadlineTest {
     }
     assertEquals(List.of(), node.heard("SET"));
     assertEquals(0, millis());
+  }
+
+  @Test
+  void aDeadlineThatIsRefusedForTheMomentIsAskedForAgainBeforeTheWrite() throws IOException {
+    node.on("WRITE-DEADLINE", "-BUSY now", "+OK");
+    link.call("SET");
+    assertEquals(List.of("WRITE-DEADLINE 10000", "WRITE-DEADLINE 10000", "SET"), node.heard(""));
+  }
+
+  @Test
+  void aMissWithinABlockLengthensTheDeadline() throws IOException {
+    node.on("EXEC", List.of(RespReply.OK), List.of(RespReply.OK), List.of(RespReply.OK, MISSED));
+    for (int i = 0; i < 5; i++) {
+      link.once(List.of(WriteCommand.of(0, "EXEC")));
+      node.runtime().pause(6_000);
+    }
+    assertEquals(List.of("10000", "10000", "10000", "10000", "20000"), deadlines());
+  }
+
+  @Test
+  void aTryThatHasOutlastedItsDeadlineNeedsNoFurtherWait() {
+    ClusterLink slow = ClusterLink.forLoad(new CannedServer(_ -> {
+      node.runtime().pause(20_000);
+      throw new EOFException("broken");
+    }).on("WRITE-DEADLINE", "+OK").in(node.runtime()));
+    assertFails("broken", () -> slow.once(List.of(WriteCommand.of(0, "SET"))));
+    assertEquals(20_000, millis());
+    assertFalse(slow.mayRunLate());
   }
 }

@@ -11,6 +11,7 @@ import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.transfer.copy.BulkLoader;
 import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.CommandStream;
+import io.vertikv.transfer.copy.Warnings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FullCopyTest {
   @TempDir
@@ -79,5 +82,16 @@ class FullCopyTest {
     assertEquals(List.of((int) 'v', -1), List.of(value.read(), value.read()));
     value.skipRest();
     assertEquals('+', reply.peek());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TRYAGAIN later, 0", "UNKNOWN perhaps, 1"})
+  void aTryThatMayRunLateIsWarnedOf(String refusal, int expected) throws IOException {
+    CannedServer cluster = CannedServer.cluster(1_000, 10_000).on("RESTORE-KEYS", "-" + refusal, 1);
+    ByteSource file = bytes("REDIS0010\0\1k\1v\u00ff" + "\0".repeat(8));
+    try (Warnings warnings = new Warnings(FullCopy.class)) {
+      FullCopy.store(file, cluster, scratch, new MasterShard(null, null), new CommandStream(file, 0), new Losses());
+      assertEquals(expected, warnings.with("may still overwrite later writes").size());
+    }
   }
 }

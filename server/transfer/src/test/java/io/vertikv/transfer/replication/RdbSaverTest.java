@@ -1,17 +1,24 @@
 package io.vertikv.transfer.replication;
 
+import static io.vertikv.transfer.copy.CannedServer.NIL;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.index.CatalogCommands;
 import io.vertikv.redis.rdb.RdbDialect;
 import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.transfer.copy.CannedCluster;
 import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.RespLink;
+import io.vertikv.transfer.copy.Warnings;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -81,5 +88,22 @@ class RdbSaverTest {
           RdbExport.REFUSE_DROPPED_TTLS, RdbExport.REFUSE_DROPPED_KEYS, () -> {}));
       assertEquals(tries, cluster.heard("RETENTION CREATE").size());
     });
+  }
+
+  @Test
+  void anIndexOfAnotherDatabaseIsWarnedOfOnceAndKeepsItsAlias() throws IOException {
+    // The first scan is for the indexes of database 0.
+    CannedServer cluster = new CannedCluster("cccccccc").server.on("SNAPSHOT DATABASES", List.of()).on("SNAPSHOT SCAN",
+        List.of(NIL, List.of()),
+        List.of(NIL, List.of(List.of(1, CatalogCommands.CREATE, "index", "SCHEMA", "f", "TAG"),
+            List.of(1, CatalogCommands.ADD_ALIAS, "alias", "index"))));
+    Path file = folder.resolve("dump.rdb");
+    try (Warnings warnings = new Warnings(RdbExport.class)) {
+      RdbExport.write(CannedHosts.of(cluster, 1, folder), file, RdbDialect.AUTO, true, RdbExport.REFUSE_DROPPED_TTLS,
+          RdbExport.REFUSE_DROPPED_KEYS, () -> {});
+      assertEquals(List.of(ReplicaIndexes.omission(1, "index") + ". Only `vertikv import` finds it in the RDB file"),
+          warnings.with(""));
+    }
+    assertTrue(Files.readString(file, ISO_8859_1).contains(CatalogCommands.ADD_ALIAS));
   }
 }

@@ -5,21 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.time.Timestamps;
-import io.vertikv.redis.command.CommandTable;
-import io.vertikv.redis.command.Databases;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
-import io.vertikv.resp.node.DiskRoom;
-import io.vertikv.resp.node.FrontPorts;
-import io.vertikv.resp.node.RegionFacts;
-import io.vertikv.resp.node.RespConfig;
-import io.vertikv.resp.session.FrontEnd;
-import io.vertikv.resp.session.FrontLoop;
-import io.vertikv.resp.session.dispatch.FrontEnds;
-import io.vertikv.resp.table.ConnectionCommands;
-import io.vertikv.resp.table.TransactionCommands;
-import io.vertikv.store.loop.Loop;
+import io.vertikv.transfer.copy.CannedCluster;
 import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
@@ -27,25 +16,20 @@ import io.vertikv.transfer.copy.CopyRuntime;
 import io.vertikv.transfer.copy.RedisServer;
 import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.standby.Ancestry;
-import io.vertikv.transfer.standby.FullSyncMark;
-import io.vertikv.transfer.standby.StandbyNode;
-import io.vertikv.txn.route.cache.RouteCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,15 +45,6 @@ class StalledFollowerTest {
   private static final String EMPTY_FILE = "REDIS0009\u00ff" + "\0".repeat(8);
   private static final String NOTHING = "nothing";
 
-  /** For a front end that opens no session. */
-  private record IdleLoop(long nanoTime, long wallMillis, boolean inLoop) implements Loop {
-    @Override
-    public void execute(Runnable task) { throw new AssertionError(task); }
-
-    @Override
-    public Cancellable schedule(long delayMillis, Runnable task) { throw new AssertionError(task); }
-  }
-
   @TempDir
   private Path scratch;
   @AutoClose
@@ -79,7 +54,7 @@ class StalledFollowerTest {
   /** The monotonic clock, which only the pauses of the test's thread move far. */
   private final CopyRuntime time = master.runtime();
   private final AtomicLong clusterMillis = new AtomicLong(100_000);
-  private final Map<String, String> checkpoints = new HashMap<>(Map.of("identity", "cccccccc"));
+  private final CannedCluster cluster = new CannedCluster("cccccccc");
   private final RespLink.Opener secondNode = node(_ -> {});
   private final ClusterLink link = new ClusterLink(secondNode);
   private final CompletableFuture<Void> stalled = new CompletableFuture<>();
@@ -100,10 +75,10 @@ class StalledFollowerTest {
     return sessions.in(time);
   }
 
-  private synchronized RespReply run(WriteCommand request, AtomicLong deadlineNanos) {
+  private synchronized RespReply run(WriteCommand request, AtomicLong deadlineNanos) throws IOException {
     return switch (request.name()) {
       case "BEGIN" -> RespReply.integer(Timestamps.of(clusterMillis.get(), 0));
-      case "REPLAY" -> replay(request);
+      case "REPLAY" -> cluster.answer(request);
       case "WRITE-DEADLINE" -> {
         deadlineNanos.set(time.nanoTime() + Duration.ofMillis(Long.parseLong(request.text(1))).toNanos());
         yield RespReply.OK;
@@ -115,13 +90,9 @@ class StalledFollowerTest {
     };
   }
 
-  private RespReply replay(WriteCommand request) {
-    String stored = checkpoints.getOrDefault(request.text(1), "");
-    if (request.words().size() == 2) return RespReply.bulk(stored);
-    if (stored.equals(request.text(3))) return RespReply.EMPTY_ARRAY;
-    if (!stored.equals(request.text(2))) return RespReply.error(ErrorKind.CHECKPOINT.text("it has moved"));
-    checkpoints.put(request.text(1), request.text(3));
-    return request.words().size() > 4 ? written(request.text(6), RespReply.EMPTY_ARRAY) : RespReply.EMPTY_ARRAY;
+  @BeforeEach
+  void noteWindows() {
+    cluster.answerWindows(request -> written(request.text(6), RespReply.EMPTY_ARRAY));
   }
 
   private RespReply written(String command, RespReply reply) {
@@ -129,14 +100,8 @@ class StalledFollowerTest {
     return reply;
   }
 
-  /** The cluster is too old for the mark of a full copy. */
   private ReplicationService.Host host(RespLink.Opener sessions, long store) {
-    FrontEnd frontEnd = FrontEnds.create(RespConfig.defaults(),
-        new CommandTable(Stream.of(ConnectionCommands.TABLE, TransactionCommands.TABLE).flatMap(List::stream).toList()),
-        Map.of(), new Databases(), FrontPorts.of(_ -> false, DiskRoom.ENOUGH, RouteCache::new));
-    FrontLoop loop = new FrontLoop(frontEnd, new IdleLoop(0, 0, true), null, RegionFacts.one());
-    return new ReplicationService.Host(sessions, () -> 1, () -> 0, scratch, store, Set.of(),
-        new FullSyncMark(new StandbyNode(store, sessions, () -> loop, scratch, null, () -> 1)));
+    return CannedHosts.of(sessions, store, scratch);
   }
 
   private Following order(ReplicationService.Host node, MasterShard shard) throws IOException {

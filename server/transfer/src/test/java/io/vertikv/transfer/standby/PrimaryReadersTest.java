@@ -7,9 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.resp.replication.RedisReplication;
 import io.vertikv.transfer.copy.CannedServer;
-import io.vertikv.transfer.copy.CopyRuntime;
 import io.vertikv.transfer.copy.RedisServer;
-import io.vertikv.transfer.copy.RespLink;
 import io.vertikv.transfer.copy.TimelinePosition;
 import io.vertikv.transfer.copy.WindowSize;
 import io.vertikv.txn.SharedSettings;
@@ -20,23 +18,23 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
-/** What a standby reads from its primary. Time passes only where a test says so, and a thread runs when it is joined. */
-class PrimaryReadersTest implements CopyRuntime {
+/** What a standby reads from its primary. */
+class PrimaryReadersTest {
   private final CannedServer primary = new CannedServer().on("STANDBY", "").on("REPLAY", "aaaaaaaa")
       .on("STANDBY GET", CannedServer.settings(WriteFence.CLIENTS, "")).on("STANDBY NODES", List.of())
       .on("BEGIN", 1).on("ROLLBACK", "+OK");
   private final List<RedisServer> connected = new ArrayList<>();
-  private final List<Task> threads = new ArrayList<>();
-  private long nowNanos;
+  private final ManualRuntime runtime = new ManualRuntime(server -> {
+    connected.add(server);
+    return primary.open();
+  });
 
   private PeerCluster peer(SSLContext tls) {
     ClusterRole role = ClusterRole.of(SharedSettings.NONE).withPeer("", "primary:1", tls != null);
-    return new PeerCluster(new StandbyNode(1, primary.in(this), null, null, () -> tls, () -> 1), () -> role,
+    return new PeerCluster(new StandbyNode(1, primary.in(runtime), null, null, () -> tls, () -> 1), () -> role,
         () -> new RedisReplication.MasterLogin("", ""));
   }
 
@@ -77,64 +75,26 @@ class PrimaryReadersTest implements CopyRuntime {
     try (PrimaryLookout lookout = new PrimaryLookout(peer(null), _ -> true)) {
       lookout.workerHasRead();
       for (int second = 1; second <= 3; second++) {
-        pause(1_000);
+        runtime.pass(1_000);
         assertFalse(lookout.mustWorkerRead(false, false));
       }
-      assertEquals(1, threads.size());
-      pause(1_000);
+      assertEquals(1, runtime.threads());
+      runtime.pass(1_000);
       assertTrue(lookout.mustWorkerRead(false, false));
-      threads.getFirst().join();
+      runtime.run("standby lookout");
       assertTrue(lookout.mustWorkerRead(false, false));
     }
   }
 
   @Test
   void aNodeThatStopsBeforeItHasStartedBeginsNoThread() {
-    StandbyNode node = new StandbyNode(1, primary.in(this), null, null, null, null);
+    StandbyNode node = new StandbyNode(1, primary.in(runtime), null, null, null, null);
     StandbyRoster roster = new StandbyRoster(node, Optional::empty);
     roster.stop();
     roster.start();
     StandbyWatch watch = new StandbyWatch(node, Optional::empty);
     watch.stop();
     watch.start();
-    assertEquals(List.of(), threads);
+    assertEquals(0, runtime.threads());
   }
-
-  @Override
-  public long nanoTime() { return nowNanos; }
-
-  @Override
-  public void pause(long millis) { nowNanos += TimeUnit.MILLISECONDS.toNanos(millis); }
-
-  @Override
-  public Task start(String name, Runnable work) {
-    threads.add(new Task() {
-      private boolean alive = true;
-
-      @Override
-      public void interrupt() { alive = false; }
-
-      @Override
-      public boolean isAlive() { return alive; }
-
-      @Override
-      public void join() {
-        if (alive) work.run();
-        alive = false;
-      }
-    });
-    return threads.getLast();
-  }
-
-  @Override
-  public RespLink connect(RedisServer server, int connectMillis, int silenceMillis) {
-    connected.add(server);
-    return primary.open();
-  }
-
-  @Override
-  public Signal newSignal() { throw new UnsupportedOperationException(); }
-
-  @Override
-  public RandomGenerator random() { throw new UnsupportedOperationException(); }
 }

@@ -238,9 +238,10 @@ class BulkLoaderTest {
     return batch.toByteArray();
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(ints = {KEYS / 2, KEYS})
   @Tag("slow")
-  void aSortFolderThatFillsUpLosesNoKey(@TempDir Path folder) throws IOException, InterruptedException {
+  void aSortFolderThatFillsUpLosesNoKey(int keysBefore, @TempDir Path folder) throws IOException, InterruptedException {
     assumeTrue(SmallDisk.possible(folder), "this user may not mount");
     LocalServer server = new LocalServer(node);
     List<IOException> failures = new CopyOnWriteArrayList<>();
@@ -248,12 +249,28 @@ class BulkLoaderTest {
     try (SmallDisk disk = SmallDisk.mount(folder.resolve("sort"));
         BulkLoader loader = new BulkLoader(server, 3, 16 << 10, lost::add)) {
       loader.sortIn(folder.resolve("sort"), _ -> {}, failures::add);
-      for (WriteCommand command : commands.subList(0, KEYS / 2)) loader.add(command);
+      for (WriteCommand command : commands.subList(0, keysBefore)) loader.add(command);
       disk.fill();
-      for (WriteCommand command : commands.subList(KEYS / 2, KEYS)) loader.add(command);
+      for (WriteCommand command : commands.subList(keysBefore, KEYS)) loader.add(command);
       loader.finish();
     }
     assertEquals(1, failures.size());
+    assertStrings(server);
+  }
+
+  /** Half of the free space takes no buffer, or a few. */
+  @ParameterizedTest
+  @ValueSource(ints = {8 << 10, 128 << 10})
+  @Tag("slow")
+  void aSortFolderWithLittleRoomIsNotFilledAndLosesNoKey(int freeBytes, @TempDir Path folder)
+      throws IOException, InterruptedException {
+    assumeTrue(SmallDisk.possible(folder), "this user may not mount");
+    LocalServer server = new LocalServer(node);
+    try (SmallDisk disk = SmallDisk.mount(folder.resolve("sort"))) {
+      disk.fillExcept(freeBytes);
+      load(server, 16 << 10, folder.resolve("sort"), strings());
+    }
+    assertEquals(List.of(), lost);
     assertStrings(server);
   }
 

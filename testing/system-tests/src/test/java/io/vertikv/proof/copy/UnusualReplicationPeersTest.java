@@ -8,9 +8,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.vertikv.proof.clients.RunningNode;
 import io.vertikv.proof.run.Shape;
 import io.vertikv.redis.reply.ErrorKind;
+import io.vertikv.store.loop.Loggers;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.ReplyParts;
 import io.vertikv.transfer.copy.RespLink;
@@ -22,6 +26,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node between masters and replicas that the test plays: they refuse, come back late, or ask for little. */
 @Timeout(120)
@@ -244,5 +250,29 @@ class UnusualReplicationPeersTest {
     }
     node.awaitInfo("replication", "connected_slaves:0");
     assertEquals("CONTINUE " + start[1], node.text("PSYNC", start[1], Long.parseLong(start[2]) + 1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'raw-keys,sql,users', '0 ', 1", "'raw-keys,sql,tikv-keys', '1 ', 0"})
+  void uncheckedKeysOfTikvOnlyCauseAWarningAtTheSwitchUnlessTheirLossIsAccepted(String accepted, String exit,
+      int warnings) throws IOException {
+    Logger watch = (Logger) Loggers.factory().getLogger("io.vertikv.transfer.replication.OmissionWatch");
+    ListAppender<ILoggingEvent> said = new ListAppender<>();
+    said.start();
+    watch.addAppender(said);
+    try (PlayedMaster master = new PlayedMaster()) {
+      String admin = LocalServer.HOST + ":" + running.adminPort();
+      master.replies.putAll(
+          Map.of("INFO", bulk("raft_store:1"), "ACL", "*0\r\n", "TIKV.SCAN", "-ERR unknown command\r\n"));
+      assertHas(LocalServer.ctlFollow(admin, master.address().address(), "--leave-out", accepted, "--wait"), "0 ");
+      master.replies.keySet().removeAll(List.of("ACL", "TIKV.SCAN"));
+      String stop = LocalServer.ctlFollow(admin, "--stop");
+      assertTrue(stop.startsWith(exit), stop);
+    } finally {
+      watch.detachAppender(said);
+    }
+    assertEquals(warnings,
+        said.list.stream().filter(line -> line.getFormattedMessage().contains("tikv-keys could not be checked"))
+            .count());
   }
 }
