@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class Following {
   static final String LEASE = LeaseKeeper.FOLLOWING;
   private static final Logger LOG = LoggerFactory.getLogger(Following.class);
-  /** The patience of a last write, after which following ends without it. */
+  /** So long a node that stops waits for its followers. */
   private static final Duration FAREWELL = Duration.ofSeconds(2);
   /** An unchanged ancestry is announced again well before it expires. */
   private static final long ANNOUNCE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -201,9 +201,11 @@ final class Following {
   }
 
   private void release() {
-    try (ClusterLink cluster = new ClusterLink(node.cluster(), FAREWELL)) {
-      claim.release(cluster, losses());
-      withdraw(cluster);
+    try {
+      ClusterLink.sendLast(node.cluster(), cluster -> {
+        claim.release(cluster, losses());
+        withdraw(cluster);
+      });
     } catch (IOException failure) {
       LOG.info("following has stopped, which could not be recorded: {}", failure.getMessage());
     }
