@@ -167,7 +167,10 @@ public final class ReplicationService implements RedisReplication {
     stopFeeds();
     return vertx.executeBlocking(() -> {
       saver.stop(FAREWELL);
-      if (orders.awaitEnd(FAREWELL) && following != null) following.stopWithNode();
+      // The read of a socket ignores the interrupt. The order changes nothing after that read, so following can end beside it.
+      if (!orders.awaitEnd(FAREWELL)) LOG.info("the node stops while an order of replication waits for another server");
+      Following last = following;
+      if (last != null) last.stopWithNode();
       for (ReplicaFeed feed : feeds) feed.awaitEnd(FAREWELL);
       return null;
     });
@@ -293,6 +296,8 @@ public final class ReplicationService implements RedisReplication {
         // After the last check for a loop: a master that has just begun to copy this cluster would only answer LOADING.
         String omitted = refusesOmissions ? omissions.check() : "";
         if (!omitted.isEmpty()) throw new Refusal(ErrorKind.INCOMPLETE, "nothing was changed, because " + omitted);
+        // The node may have stopped while the master was asked.
+        if (Thread.currentThread().isInterrupted()) throw ClusterLink.interrupted();
         Following next = new Following(node, shards, withLogin,
             following == null ? admitted : following.makeWay(cluster, force), omissions, ancestry);
         next.announce(cluster);
