@@ -227,12 +227,12 @@ final class MasterFollower {
     LOG.info("master {}: the full copy is complete, {} bytes", shard.master(), bytes.position());
   }
 
+  /** Ends only by an exception, which is also how the {@link Spool} tells the end of the connection. */
   private void replay(MasterConnection master, CommandStream stream, Applier applier, ClusterLink cluster,
       LeaseKeeper lease) throws IOException {
     reportedCheckpoint = null;
     boolean first = true;
-    for (List<WriteCommand> transaction = List.of(); transaction != null; transaction = stream
-        .next(BLOCK_BYTES_MAX), first = false) {
+    for (List<WriteCommand> transaction = List.of();; transaction = stream.next(BLOCK_BYTES_MAX), first = false) {
       long at = origin + master.source().position();
       String position = FollowCheckpoint.position(lease.ts(), replicationId, at, stream.db());
       if (stream.isInBlock()) position += " in a block";

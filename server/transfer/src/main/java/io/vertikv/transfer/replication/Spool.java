@@ -65,9 +65,11 @@ final class Spool extends InputStream {
   @Override
   public int read() throws IOException {
     byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    read(one, 0, 1);
+    return one[0] & 0xFF;
   }
 
+  /** Never returns -1: it throws the cause of the {@link #end}. */
   @Override
   public synchronized int read(byte[] into, int offset, int length) throws IOException {
     try {
