@@ -137,7 +137,7 @@ public final class RespServer extends VerticleBase {
   }
 
   /**
-   * Accepts nobody any more, and completes when the sessions have answered what they had read and are closed. The loop's timers go on running
+   * Accepts no new connection, and completes when the sessions have answered what they had read and are closed. The loop's timers go on running
    * until the verticle is undeployed. Any thread.
    */
   public Future<?> drain() {

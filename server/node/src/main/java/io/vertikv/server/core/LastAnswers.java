@@ -1,8 +1,8 @@
 package io.vertikv.server.core;
 
-import io.vertikv.store.health.ReplicationTime;
 import io.vertikv.store.loop.Loop;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Lets a stopping store answer the operations that other stores have sent. It goes on coordinating their transactions after it has handed over
@@ -12,30 +12,28 @@ import java.util.function.BiConsumer;
 final class LastAnswers {
   private static final long LINGER_MILLIS_MIN = 100;
 
-  private final RegionLoops loops;
   private final Loop home;
-  private final ReplicationTime transactionTime;
+  private final LongSupplier transactionMillis;
   private final Runnable done;
   private int busyLoops;
   private boolean hasEnded;
 
-  LastAnswers(RegionLoops loops, ReplicationTime transactionTime, Runnable done) {
-    this.loops = loops;
-    this.transactionTime = transactionTime;
+  LastAnswers(Loop home, LongSupplier transactionMillis, Runnable done) {
+    this.home = home;
+    this.transactionMillis = transactionMillis;
     this.done = done;
-    home = loops.home().loop();
   }
 
-  /** @param whenAnswered is called on each loop, and runs the task when that loop's present operations are answered */
-  void await(long millisMax, BiConsumer<StoreLoop, Runnable> whenAnswered) {
+  /** @param whenAnswered runs its task once for each of the loops, on any thread, when that loop's present operations are answered */
+  void await(long millisMax, int loops, Consumer<Runnable> whenAnswered) {
     home.schedule(millisMax, this::end);
-    busyLoops = loops.all().size();
-    loops.onEach(each -> whenAnswered.accept(each, () -> home.execute(this::loopHasAnswered)));
+    busyLoops = loops;
+    whenAnswered.accept(() -> home.execute(this::loopHasAnswered));
   }
 
   private void loopHasAnswered() {
     // The last answers are still on their way, and a transaction releases its keys only after its answer.
-    if (--busyLoops == 0) home.schedule(Math.max(LINGER_MILLIS_MIN, transactionTime.millis()), this::end);
+    if (--busyLoops == 0) home.schedule(Math.max(LINGER_MILLIS_MIN, transactionMillis.getAsLong()), this::end);
   }
 
   private void end() {

@@ -247,8 +247,11 @@ public final class NodeCore {
 
   /** Before a stop, once the leaders are handed over and the node's own clients are answered; see {@link LastAnswers}. */
   public void awaitLastAnswers(long millisMax, Runnable done) {
-    new LastAnswers(loops, store.replicationTime(), done).await(millisMax,
-        routing == null ? (_, answered) -> answered.run() : routing::whenAnswered);
+    new LastAnswers(loops.home().loop(), store.replicationTime()::millis, done).await(millisMax, loops.all().size(),
+        answered -> loops.onEach(each -> {
+          if (routing == null) answered.run();
+          else routing.whenAnswered(each, answered);
+        }));
   }
 
   public void everySecond() {

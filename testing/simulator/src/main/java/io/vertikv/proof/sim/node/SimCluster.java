@@ -20,6 +20,7 @@ import io.vertikv.raft.membership.Membership;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.resp.change.RedisChanges;
 import io.vertikv.resp.evict.SizeLimit;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.server.core.StoreGroups;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.health.DataRolledBack;
@@ -44,8 +45,6 @@ import java.util.random.RandomGenerator;
 public final class SimCluster implements MutatedReplica.Finder {
   private static final long CLOCK_ORIGIN_MAX = 1L << 45;
   private static final int NOTICE_MILLIS_MAX = 5;
-  /** The default of {@code server.drain}. */
-  private static final long DRAIN_MILLIS = 10_000;
   private static final long HAND_OVER_SPREAD_NANOS = 5_000 * SimScheduler.MILLI;
   /** Those of the first region and its peers. */
   private static final long IDS_BEFORE = 100;
@@ -418,7 +417,7 @@ public final class SimCluster implements MutatedReplica.Finder {
       if (calm) restart(node);
     };
     store.loop().execute(() -> store.core().placement().handOverLeaders(HAND_OVER_SPREAD_NANOS,
-        () -> store.core().awaitLastAnswers(DRAIN_MILLIS, () -> time.after(0, end))));
+        () -> store.core().awaitLastAnswers(RespConfig.defaults().drainMillis(), () -> time.after(0, end))));
   }
 
   /** A store that was lost, and was thought to be so for good, starts again; true: there is one. */

@@ -99,6 +99,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
   /** Once, before a stop. Later operations are not awaited, because they keep coming if no other store could take a region over. */
   public void whenAnswered(Runnable task) {
     allAnswered = task;
+    awaited = loads.values().stream().mapToInt(load -> load.operations).sum();
     if (awaited == 0) task.run();
   }
 
@@ -273,7 +274,6 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
       load.operations++;
       load.bytes += bytes;
       order.underWay++;
-      if (isAwaited) awaited++;
     }
 
     @Override
@@ -327,7 +327,7 @@ public final class OperationServer implements RequestDispatcher.RequestHandler {
       if (--order.underWay == 0) order.usedNanos = loop.nanoTime();
       if (operation instanceof TracedOperation traced) traced.answered(failure);
       tell(answer, failure == null ? done : OperationResponse.failed(failure));
-      if (isAwaited && --awaited == 0 && allAnswered != null) allAnswered.run();
+      if (allAnswered != null && isAwaited && --awaited == 0) allAnswered.run();
     }
   }
 }
