@@ -132,4 +132,12 @@ class JobRefusalsTest {
     assertFails("this node does not see set", () -> new SetVerifier(null)
         .damageIn(new KeyRange(first, KeyRange.ALL.end()), new FolderStorage(folder), CopyPace.UNLIMITED));
   }
+
+  @ParameterizedTest
+  @CsvSource({"-1, ''", "1200, ', about 1,200 s left'"})
+  void theProgressHasTheTimeThatIsLeftOnceThatIsKnown(long secondsLeft, String end) {
+    Job job = PlayedNode.job("j", PlayedNode.order(ClusterJobs.JobKind.BACKUP))
+        .afterPulse(JobProgress.NONE.doing("writing", 25, 2_048, secondsLeft));
+    assertEquals("writing, 25 %, 2.0 KiB" + end, JobClient.progress(job.toJson()));
+  }
 }

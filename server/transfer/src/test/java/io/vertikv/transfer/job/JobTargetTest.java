@@ -2,6 +2,7 @@ package io.vertikv.transfer.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,13 +10,18 @@ import io.vertikv.redis.reply.CommandError;
 import io.vertikv.resp.job.ClusterJobs;
 import io.vertikv.resp.shared.PasswordCipher;
 import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.WatchedFiles;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,5 +92,33 @@ class JobTargetTest {
   void aNodeWithoutAClientForS3HasNoEndpointOfItsOwn() throws IOException {
     for (boolean embedded : List.of(true, false))
       assertEquals(Optional.empty(), new NodeStorages(folder, embedded).ownEndpoint());
+  }
+
+  /** Stands for the tools' client for S3, and connects to nothing. */
+  public static final class RegisteredClient implements JobStorages {
+    @Override
+    public BackupStorage open(JobTarget target, TargetSecrets secrets, Consumer<String> warn) {
+      return new WatchedFiles();
+    }
+
+    @Override
+    public Optional<URI> ownEndpoint() { return Optional.of(URI.create("http://storage.invalid")); }
+  }
+
+  @Test
+  void onlyANodeOfItsOwnProcessUsesTheRegisteredClientForS3() throws IOException {
+    Path services = Files.createDirectories(folder.resolve("META-INF/services"));
+    Files.writeString(services.resolve(JobStorages.class.getName()), RegisteredClient.class.getName());
+    ClassLoader usual = Thread.currentThread().getContextClassLoader();
+    try (URLClassLoader withClient = new URLClassLoader(new URL[]{folder.toUri().toURL()}, usual)) {
+      Thread.currentThread().setContextClassLoader(withClient);
+      NodeStorages storages = new NodeStorages(folder, false);
+      assertEquals(new RegisteredClient().ownEndpoint(), storages.ownEndpoint());
+      assertInstanceOf(WatchedFiles.class,
+          storages.open(order("s3://b", Map.of()).target(), TargetSecrets.NONE, _ -> {}));
+      assertEquals(Optional.empty(), new NodeStorages(folder, true).ownEndpoint());
+    } finally {
+      Thread.currentThread().setContextClassLoader(usual);
+    }
   }
 }

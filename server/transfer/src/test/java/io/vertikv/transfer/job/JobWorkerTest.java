@@ -12,8 +12,6 @@ import io.vertikv.store.loop.Loop.Cancellable;
 import io.vertikv.transfer.backup.FolderStorage;
 import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.CopyRuntime;
-import io.vertikv.txn.region.RegionGateway;
-import io.vertikv.txn.region.RegionOperation;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -30,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a worker answers to repeated, late and superseded requests. The test is its loop, and fires no timer. */
 @Timeout(30)
-class JobWorkerTest implements Loop, RegionGateway {
+class JobWorkerTest implements Loop {
   private static final long TOKEN = 7;
   private static final UnitTask REST = new UnitTask.Rest();
   private static final UnitTask PROBE = new UnitTask.FindProbe("set/probe", "");
@@ -40,7 +38,8 @@ class JobWorkerTest implements Loop, RegionGateway {
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
   private final List<WorkAnswer> answers = new ArrayList<>();
   private final List<String> openedFor = new CopyOnWriteArrayList<>();
-  private final JobRecords records = new JobRecords(new JobHost(this, this, null, List::of, null, null),
+  private final MemoryRecords stored = new MemoryRecords();
+  private final JobRecords records = new JobRecords(new JobHost(this, stored, null, List::of, null, null),
       CopyRuntime.SYSTEM, () -> {});
   private final JobWorker worker = new JobWorker(node(false), this, records);
 
@@ -114,6 +113,15 @@ class JobWorkerTest implements Loop, RegionGateway {
   }
 
   @Test
+  void aClaimThatTheNodeHasNotHeardOfIsServedOnlyIfItIsTheStoredOne() throws InterruptedException {
+    stored.change(_ -> records.current().withActive(_ -> true, job -> job.claimedBy(2, TOKEN + 1)));
+    ask(TOKEN + 1, 1, REST);
+    assertInstanceOf(WorkAnswer.Finished.class, nextAnswer());
+    ask(TOKEN, 2, REST);
+    assertEquals(new WorkAnswer.Declined(), nextAnswer());
+  }
+
+  @Test
   void aGatewayAndANodeThatStopsBeginNothing() {
     new JobWorker(node(true), this, records).asked(new WorkRequest(TOKEN, 1, 1, REST, List.of()), answers::add);
     worker.stop();
@@ -146,10 +154,4 @@ class JobWorkerTest implements Loop, RegionGateway {
 
   @Override
   public boolean inLoop() { return true; }
-
-  @Override
-  public void submit(RegionOperation operation) { throw new UnsupportedOperationException(); }
-
-  @Override
-  public void flush() {}
 }
