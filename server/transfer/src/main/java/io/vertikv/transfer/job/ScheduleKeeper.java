@@ -113,8 +113,9 @@ final class ScheduleKeeper {
     Job last = newJob.apply(plan.order(ScheduleStep.INCREMENTAL));
     records.change(board -> {
       BackupSchedule schedule = board.schedule();
-      if (schedule.run() == null) return board;
-      return role.switched() && !schedule.lease().isEmpty() && plan.equals(schedule.plan())
+      // The last backup must have the present plan, so a changed one is left to the next chore.
+      if (schedule.run() == null || !plan.equals(schedule.plan())) return board;
+      return role.switched() && !schedule.lease().isEmpty()
           ? ScheduleChanges.handOver(board, last)
           : ScheduleChanges.stop(board, schedule.suspended());
     });
