@@ -53,8 +53,10 @@ final class LocalRestoreFence {
     long next = newToken(cluster);
     own = List.of(own.getLast(), next);
     try (ClusterLink link = new ClusterLink(cluster)) {
-      if (!decide(link, settings -> isOwn(settings) && set(link, settings, next, CopyState.roleIn(settings))))
-        throw new IOException(OTHER_TOKEN);
+      decide(link, settings -> {
+        if (!isOwn(settings)) throw new IOException(OTHER_TOKEN);
+        return set(link, settings, next, CopyState.roleIn(settings));
+      });
     }
     return next;
   }
@@ -83,10 +85,12 @@ final class LocalRestoreFence {
    * @param ownLease empty: the caller has none
    */
   static void revoke(ClusterLink link, String ownLease) throws IOException {
-    decide(link,
-        settings -> WriteFence.isOfLocalRestore(WriteFence.writerOf(settings))
-            && LeaseKeeper.all(link).keySet().stream().filter(Restore::isLease).allMatch(ownLease::equals)
-            && set(link, settings, WriteFence.CLIENTS, CopyState.roleIn(settings)));
+    decide(link, settings -> {
+      boolean isAbandoned = WriteFence.isOfLocalRestore(WriteFence.writerOf(settings))
+          && LeaseKeeper.all(link).keySet().stream().filter(Restore::isLease).allMatch(ownLease::equals);
+      if (isAbandoned) set(link, settings, WriteFence.CLIENTS, CopyState.roleIn(settings));
+      return isAbandoned;
+    });
   }
 
   RespLink.Opener writer() { return CopyState.restoringUnder(cluster, token); }

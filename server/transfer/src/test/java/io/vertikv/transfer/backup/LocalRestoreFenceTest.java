@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.transfer.copy.CannedServer;
+import io.vertikv.transfer.copy.ClusterLink;
+import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.txn.fence.RestoreMark;
 import io.vertikv.txn.fence.WriteFence;
 import java.io.IOException;
@@ -25,6 +27,16 @@ class LocalRestoreFenceTest {
     LocalRestoreFence.revoke(cluster.link(), "restore-2");
     assertEquals(List.of(), cluster.heard("STANDBY SET"));
     LocalRestoreFence.revoke(cluster.link(), "restore-1");
+    assertEquals(1, cluster.heard("STANDBY SET").size());
+  }
+
+  @Test
+  void aRestoreDoesNotRenewItsTokenWhenTheFenceHasAnother() throws IOException {
+    cluster.on("RETENTION RENEW", "+OK").on("STANDBY WRITER", "+OK").on("SET", "-UNKNOWN perhaps");
+    LeaseKeeper lease = LeaseKeeper.keep(cluster, "restore-1", 0);
+    lease.leave();
+    ClusterLink writing = new ClusterLink(LocalRestoreFence.take(cluster, cluster.link(), lease).writer());
+    assertFails("the write fence has another token", () -> writing.call("SET", "k", "v"));
     assertEquals(1, cluster.heard("STANDBY SET").size());
   }
 
