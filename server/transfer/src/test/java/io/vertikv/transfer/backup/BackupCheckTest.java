@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.resp.node.RespConfig;
 import io.vertikv.transfer.copy.CopyRuntime;
+import io.vertikv.transfer.copy.PastReader;
 import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -127,5 +131,18 @@ class BackupCheckTest {
       public void close() {}
     };
     assertFails("not all were checked", () -> BackupCheck.run(pruned, report));
+  }
+
+  @Test
+  @Tag("slow")
+  void anArgumentAboveTheHardLimitIsAFaultAlsoWhereTheClustersLimitIsNotKnown() throws IOException {
+    String id = id(10, true);
+    PartFile file = new PartFile(storage(), id, 0, true);
+    byte[] value = new byte[(int) RespConfig.BULK_BYTES_HARD + 1];
+    file.add(new PastReader.Commit(10, List.of(WriteCommand.of(0, "RAW.SET", "k", value))));
+    new BackupManifest(id, 10, BackupManifest.Source.UNKNOWN, file.finish(), List.of(), List.of(), ClusterSettings.NONE)
+        .writeTo(storage());
+    assertCheckFails("faults in");
+    assertSaid(value.length + " bytes, which no cluster takes");
   }
 }

@@ -95,10 +95,10 @@ class EncryptedStorageTest {
 
   @Test
   void aFolderThatOnlyEndsLikeAnEncryptedSetIsIgnored() throws IOException {
-    new FolderStorage(folder).put("notes-key-0123456789abcdef/file", new byte[1]);
-    new FolderStorage(folder).put("notes/file", new byte[1]);
-    assertEquals(List.of(), BackupSet.allIn(new FolderStorage(folder)));
-    assertEquals(Map.of(), storage(KEY).list());
+    BackupStorage bucket = new WatchedFiles();
+    for (String name : List.of("notes-key-0123456789abcdef/file", "notes/file")) bucket.put(name, new byte[1]);
+    assertEquals(List.of(), BackupSet.allIn(bucket));
+    assertEquals(Map.of(), new EncryptedStorage(bucket, BackupKeyFile.read(keyFile(KEY))).list());
   }
 
   @Test

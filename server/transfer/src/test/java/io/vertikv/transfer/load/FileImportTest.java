@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,6 +130,24 @@ class FileImportTest {
     } finally {
       afterStall.complete(CannedServer.HANG_UP);
     }
+  }
+
+  @Test
+  void anInterruptBetweenTwoCommandsEndsTheReplayBeforeItSendsThem() {
+    Thread importing = Thread.currentThread();
+    // The replay asks for the database when it has read the first command.
+    cluster.answering("SELECT 1", _ -> {
+      importing.interrupt();
+      while (!Thread.currentThread().isInterrupted()) LockSupport.park();
+      return "+OK";
+    });
+    try {
+      assertFails("it was stopped. It has ended after 0 keys, 1 commands",
+          () -> imported("*2\r\n$6\r\nSELECT\r\n$1\r\n1\r\n" + SET + SET));
+    } finally {
+      assertTrue(Thread.interrupted());
+    }
+    assertFalse(cluster.heard("REPLAY").stream().anyMatch(line -> line.contains("SET")));
   }
 
   @Test

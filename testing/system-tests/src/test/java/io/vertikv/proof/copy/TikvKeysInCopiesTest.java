@@ -204,7 +204,9 @@ class TikvKeysInCopiesTest {
     restore(node, "--replace", "--user", "u").expect(1, "NOPERM", "Nothing was deleted");
     node.run("ACL SETUSER u -tikv.scan");
     restore(node, "--replace", "--user", "u").expect(0, "if the cluster has tikv keys, they stay");
-    compare(node, node(Map.of()), "--source-user", "u").expect(0, "not compared: tikv-keys");
+    LocalServer other = node(Map.of());
+    compare(node, other, "--source-user", "u").expect(0, "not compared: tikv-keys");
+    compare(other, node, "--user", "u").expect(0, "not compared: tikv-keys");
     backUp(node).expect(0);
     restore(node, "--user", "u").expect(1, "needs permission for TIKV.SCAN", "Nothing was done");
   }

@@ -1,13 +1,11 @@
 package io.vertikv.proof.sim.copy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.proof.sim.kernel.SimThreads;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
-import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.shared.RecordAccess;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.transfer.backup.BackupChain;
@@ -17,21 +15,19 @@ import io.vertikv.transfer.copy.CopyState;
 import io.vertikv.transfer.copy.LeaseKeeper;
 import io.vertikv.transfer.copy.Refusal;
 import io.vertikv.transfer.job.JobClient;
-import io.vertikv.txn.Tx;
+import io.vertikv.txn.lease.RetentionLease;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs and schedules whose node dies, or whose cluster refuses, at a chosen request. */
 @Tag("slow")
@@ -43,15 +39,18 @@ class InterruptedJobsTest extends SitesFixture {
   private final InterceptedCluster own = intercepted.jobs();
   private final JobClient client = new JobClient(link(site));
   private final String folder = world.mount(_ -> storage);
+  private final StoredJournal journal = new StoredJournal(world, site);
   private boolean isHeld;
 
   /** The job stays at this request until its node dies. */
   private void holdAt(String request) {
-    own.once(request, () -> {
-      isHeld = true;
-      threads.await(() -> false, SimThreads.FOREVER, true);
-      throw ClusterLink.interrupted();
-    });
+    own.once(request, this::hold);
+  }
+
+  private RespReply hold() throws IOException {
+    isHeld = true;
+    threads.await(() -> false, SimThreads.FOREVER, true);
+    throw ClusterLink.interrupted();
   }
 
   private void backUpList() throws IOException {
@@ -63,27 +62,68 @@ class InterruptedJobsTest extends SitesFixture {
     chain.increment();
   }
 
-  private <T> T inJournal(int entries, BiFunction<Tx, List<byte[]>, T> body) {
-    List<byte[]> keys = IntStream.range(0, entries).mapToObj(RedisKeys::jobEntry).toList();
-    List<RecordAccess.Outcome<T>> outcome = new ArrayList<>();
-    node(site).store().loop()
-        .execute(() -> node(site).records().run(keys, true, tx -> body.apply(tx, keys), outcome::add));
-    assertTrue(world.eventually(() -> !outcome.isEmpty()));
-    assertNull(outcome.getFirst().failure());
-    return outcome.getFirst().content();
+  /** Submits a restore of the list into the emptied cluster, and returns its id when it is held. */
+  private String heldRestore(String replaces) throws IOException {
+    backUpList();
+    call(site, "FLUSHALL");
+    String id = text(site, "JOB RESTORE " + folder + " replace " + replaces);
+    assertTrue(world.eventually(() -> isHeld));
+    return id;
   }
 
-  @Test
-  void aNewCoordinatorRepeatsOnlyTheChangesAfterTheCheckpoint() throws IOException {
-    backUpList();
+  @ParameterizedTest
+  @ValueSource(strings = {"yes", "no"})
+  void aNewCoordinatorRepeatsOnlyTheChangesAfterTheCheckpoint(String replaces) throws IOException {
     holdAt("(?s)REPLAY restore-.*third");
-    String id = text(site, "JOB RESTORE " + folder + " replace yes");
-    assertTrue(world.eventually(() -> isHeld));
+    String id = heldRestore(replaces);
     assertEquals(RespReply.integer(2), new ClusterLink(CopyState.restoring(tool.to(site))).call("LLEN", "list"));
     site.kill(1);
     client.follow(id, report);
     assertEquals(RespReply.integer(3), call(site, "LLEN list"));
     assertEquals("third", text(site, "LINDEX list 2"));
+  }
+
+  @Test
+  void aNewCoordinatorWarnsOfFunctionsThatItCannotCompareWithThoseOfTheCheck() throws IOException {
+    link(site).call("FUNCTION", "LOAD", "#!lua name=own\nredis.register_function('f', function() return 1 end)");
+    holdAt("STANDBY SET");
+    String id = heldRestore("no");
+    site.kill(1);
+    client.follow(id, report);
+    assertSaid("the cluster has functions. If the backup has any");
+    assertEquals(RespReply.integer(3), call(site, "LLEN list"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aClientsKeyIsNotTakenForOneThatACoordinatorOfTheLastReleaseHasLoaded(boolean hasTakenFence) throws IOException {
+    own.once("STANDBY SET", () -> {
+      call(site, "SET k client");
+      if (!hasTakenFence) return hold();
+      holdAt("INFO keyspace");
+      return null;
+    });
+    String id = heldRestore("no");
+    journal.forgetMilestone("FENCING");
+    site.kill(1);
+    assertRefused("which were written after this restore had found it empty", () -> client.follow(id, report));
+    assertEquals(RespReply.integer(1), call(site, "DBSIZE"));
+  }
+
+  @Test
+  void aRestoreThatACoordinatorOfTheLastReleaseHasWrittenEndsBesideOneThatIsOnlyBeginning() throws IOException {
+    own.once("REPLAY restore unfinished finished", () -> {
+      holdAt("SQL.USERS");
+      return null;
+    });
+    String id = heldRestore("no");
+    for (String milestone : List.of("FENCING", "CLEARED")) journal.forgetMilestone(milestone);
+    LeaseKeeper other = LeaseKeeper.create(tool.to(site), "restore-other", LeaseKeeper.SHORT,
+        RetentionLease.Kind.EXPIRED);
+    site.kill(1);
+    client.follow(id, report);
+    other.leave();
+    assertEquals(RespReply.integer(3), call(site, "LLEN list"));
   }
 
   @Test
@@ -101,7 +141,7 @@ class InterruptedJobsTest extends SitesFixture {
     String id = text(site, "JOB BACKUP " + folder + " incremental yes cpu-percent 100");
     assertTrue(world.eventually(() -> isHeld));
     int entries = 20;
-    inJournal(entries, (tx, keys) -> {
+    journal.inTransaction(entries, (tx, keys) -> {
       RecordAccess.put(tx, keys.getFirst(), new ByteWriter().u8(1).text(id).u8(8).varint(entries).toByteArray());
       RecordAccess.put(tx, keys.getLast(), new ByteWriter().u8(1).text(id).u8(1).text("lease").toByteArray());
       // The second entry names the chain's lease, which a cleanup without the set's entry would drop.
@@ -112,7 +152,7 @@ class InterruptedJobsTest extends SitesFixture {
     site.kill(1);
     client.follow(id, report);
     assertEquals(0L,
-        this.<Long>inJournal(entries, (tx, keys) -> keys.stream().filter(key -> tx.get(key) != null).count()));
+        journal.<Long>inTransaction(entries, (tx, keys) -> keys.stream().filter(key -> tx.get(key) != null).count()));
     assertTrue(LeaseKeeper.find(link(site), chainLease()).isPresent());
   }
 

@@ -20,7 +20,6 @@ import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.KeyHash;
 import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.resp.job.ClusterJobs;
-import io.vertikv.resp.shared.RecordAccess;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupManifest;
@@ -42,7 +41,6 @@ import io.vertikv.transfer.load.Report;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,7 +54,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -332,26 +329,6 @@ class JobFaultsTest {
     assertEquals(Set.of(1), Set.copyOf(loads.values()), loads::toString);
   }
 
-  /** Gives a milestone that a coordinator of 1.1.0 would not have recorded a name without a meaning, of the same length. */
-  private void forgetMilestone(String name) {
-    List<byte[]> keys = IntStream.range(0, 8).mapToObj(RedisKeys::jobEntry).toList();
-    List<RecordAccess.Outcome<Integer>> outcome = new ArrayList<>();
-    SiteNode node = site.running().getFirst();
-    node.store().loop().execute(() -> node.records().run(keys, true, tx -> {
-      int renamed = 0;
-      for (byte[] key : keys) {
-        byte[] entry = RecordAccess.get(tx, key);
-        String text = entry == null ? "" : new String(entry, StandardCharsets.ISO_8859_1);
-        if (!text.contains(name)) continue;
-        RecordAccess.put(tx, key, text.replace(name, "x".repeat(name.length())).getBytes(StandardCharsets.ISO_8859_1));
-        renamed++;
-      }
-      return renamed;
-    }, outcome::add));
-    assertTrue(world.eventually(() -> !outcome.isEmpty()));
-    assertEquals(new RecordAccess.Outcome<>(1, null), outcome.getFirst());
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aRestoreGoesOnFromTheKeysThatACoordinatorOfTheLastReleaseHasLoaded(boolean keepsFencing) throws IOException {
@@ -367,9 +344,10 @@ class JobFaultsTest {
     assertTrue(world.eventually(this::isRestoring));
     world.pass(1_000);
     assertTrue(new ClusterLink(CopyState.restoring(tool.to(site))).hasRedisKeys());
-    forgetMilestone("CLEARED");
+    StoredJournal journal = new StoredJournal(world, site);
+    journal.forgetMilestone("CLEARED");
     // With this milestone, the coordinator of 1.1.0 has followed a newer one.
-    if (!keepsFencing) forgetMilestone("FENCING");
+    if (!keepsFencing) journal.forgetMilestone("FENCING");
     site.kill(latestJob().claim().store());
     world.pass(1_500);
     mayGoOn.set(true);

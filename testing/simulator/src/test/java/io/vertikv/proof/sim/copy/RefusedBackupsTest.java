@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.transfer.backup.BackupChain;
 import io.vertikv.transfer.backup.BackupHandover;
 import io.vertikv.transfer.backup.BackupManifest;
+import io.vertikv.transfer.backup.BackupMoment;
 import io.vertikv.transfer.backup.BackupSet;
 import io.vertikv.transfer.backup.BackupStorage;
+import io.vertikv.transfer.backup.HistoryChoice;
+import io.vertikv.transfer.backup.Restore;
 import io.vertikv.transfer.backup.SnapshotPoint;
 import io.vertikv.transfer.backup.StorageOutage;
 import io.vertikv.transfer.copy.ClusterLink;
@@ -206,6 +210,23 @@ class RefusedBackupsTest extends SitesFixture {
     cluster.refuse("RETENTION TIMELINE \\d", ErrorKind.OTHER_TIMELINE.text());
     assertRefused("not stored: the last backup is not on the cluster's timeline", chain(cluster)::finish);
     assertEquals(1, complete().size());
+  }
+
+  @Test
+  void anArchiveLeavesAChainInWhichAnotherProcessHasLeftAFullBackupOfALostHistory() throws IOException {
+    BackupChain archive = chain(tool.to(site));
+    archive.increment();
+    List<SimNode.Folder> copy = site.copyFolders();
+    call(site, "SET k lost");
+    chain(tool.to(site)).full();
+    site.putBack(copy);
+    call(site, "APPEND k -kept");
+    archive.increment();
+    assertSaid("the last backup is not on the cluster's timeline");
+    call(site, "DEL k");
+    HistoryChoice own = new HistoryChoice("", () -> tool.to(site));
+    new Restore(new BackupMoment(storage, null, Long.MAX_VALUE, own, report), report, true, false).run(tool.to(site));
+    assertEquals("first-kept", text(site, "GET k"));
   }
 
   @Test

@@ -177,7 +177,11 @@ class RefusedRestoresTest extends SitesFixture {
   @Test
   void anUnexpectedErrorAboutTheDisksEndsARestoreBeforeItDeletes() throws IOException {
     call(target, "SET k own");
-    cluster.refuse("PLACEMENT GET CONFIG", "ERR broken");
+    // The first request is for the settings.
+    cluster.once("PLACEMENT GET CONFIG", () -> {
+      cluster.refuse("PLACEMENT GET CONFIG", "ERR broken");
+      return null;
+    });
     assertRefused("ERR broken", () -> restore(cluster, true));
     assertEquals("own", text(target, "GET k"));
   }
