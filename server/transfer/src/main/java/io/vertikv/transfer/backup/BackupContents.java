@@ -152,10 +152,10 @@ public final class BackupContents {
         command.words().stream().map(word -> Arrays.copyOf(word, Math.min(word.length, SAMPLE_BYTES_MAX))).toList());
   }
 
-  /** The database that a command of the change feed writes to. The feed's COPY has DB as its first option. */
+  /** The database that a command of the change feed writes to. */
   static int targetDatabase(WriteCommand command) {
     if (command.name().equals("MOVE")) return Integer.parseInt(command.text(2));
-    boolean toOther = command.name().equals("COPY") && command.words().size() > 4;
+    boolean toOther = command.name().equals("COPY") && command.words().size() > 4 && command.text(3).equals("DB");
     return toOther ? Integer.parseInt(command.text(4)) : command.db();
   }
 

@@ -134,7 +134,8 @@ final class UnitAttempt {
     PartFile file = newFile(task.set(), false);
     PastReader.Changes changes = PastReader.Changes.upTo(new TimelinePosition(fromTs, task.timeline()));
     try (ClusterLink link = new ClusterLink(job.node().cluster())) {
-      while (changes.untilTs() < untilTs && (bytes() < BYTES_MAX || changes.endsWithinCommit())) {
+      while (changes.untilTs() < untilTs
+          && (bytes() < BYTES_MAX || changes.endsWithinCommit() || changes.untilTs() == fromTs)) {
         changes = PastReader.next(link, changes);
         long read = 0;
         for (PastReader.Commit commit : changes.commits()) if (commit.ts() <= untilTs) read += file.add(commit);
