@@ -60,6 +60,9 @@ public interface LeaderDuties {
   /** The commit timestamp of a locked key whose value has been evicted, without loading it; 0 for any other key. Only on the loop. */
   long evictedVersion(byte[] key);
 
+  /** Ends the operation as too large, unless a later one may write so much. A commit cannot be refused, so its prewrite asks. */
+  void requireFit(WriteSize commit);
+
   /** A hint before the operation writes the values of this prepared record, which all replicas have already. */
   void commitsRecord(byte[] key, int largestValueBytes);
 

@@ -650,6 +650,9 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public void writeAsOf(long commitTs) {}
 
   @Override
+  public void requireFit(WriteSize commit) {}
+
+  @Override
   public void commitsRecord(byte[] key, int largestValueBytes) {}
 
   @Override

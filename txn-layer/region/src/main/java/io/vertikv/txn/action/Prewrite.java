@@ -404,6 +404,7 @@ public final class Prewrite extends Action {
       refuse(tx, region, Verdict.MUST_READ);
       return;
     }
+    LeaderDuties.of(tx).requireFit(complete.sizeOfCommit(key));
     verdict = Verdict.PREPARED;
     List<KeyRange> ranges = open == null ? List.of() : open.ranges().stream().map(WatchedRange::range).toList();
     complete.restingOn(ranges).put(tx, key, null);

@@ -99,6 +99,12 @@ final class ShareTx extends BufferedTx {
   }
 
   @Override
+  public void remind(byte[] key, long oldDueMillis, long newDueMillis) {
+    account(key.length);
+    super.remind(key, oldDueMillis, newDueMillis);
+  }
+
+  @Override
   public void keep(long more) {
     keptBytes += more;
     account(more);

@@ -10,6 +10,7 @@ import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.Participant.Reach;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.WriteSize;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -109,6 +110,13 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
   /** What remains of a prepared record at its commit. */
   public TransactionRecord committed(long at) {
     return new TransactionRecord(State.COMMITTED, primary, others, List.of(), false, null, List.of(), at);
+  }
+
+  /** What the commit of a prepared record writes: its effects, and what remains of the record under this key. */
+  WriteSize sizeOfCommit(byte[] key) {
+    long recordBytes = 2L * key.length + primary.length;
+    for (byte[] other : others) recordBytes += Integer.BYTES + other.length;
+    return new WriteSize(effects.writes().size() + 1L, effects.reminders().size() + 1L, effects.bytes() + recordBytes);
   }
 
   /** Of a primary that is committed, and so are all others. */

@@ -5,7 +5,7 @@ package io.vertikv.txn.region;
  *
  * @param versionCacheBytesMax memory of {@code KeyTable}, of all regions of a store together
  * @param batchBytesMax a run's writes are cut into entries of about this size, and what an entry moves of reminders is
- * @param entryBytesMax the largest entry: what one operation may write
+ * @param entryBytesMax the largest entry; one operation may write nearly as much
  * @param unappliedBytesMax writes proposed and not yet in the engine; above it the inbox waits
  * @param runOperationsMax operations run in one turn of the loop
  * @param loadRoundsMax after so many vain runs an operation is run on a worker

@@ -16,6 +16,7 @@ import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.action.RegionWideChange;
 import io.vertikv.txn.region.Origin;
+import io.vertikv.txn.region.batch.EntryLimit;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.split.KeyUnits;
 import io.vertikv.txn.stage.Stages;
@@ -238,6 +239,8 @@ public final class GatheredTx extends BufferedTx {
 
   @Override
   public void remind(byte[] key, long oldDueMillis, long newDueMillis) {
+    writtenBytes += key.length;
+    if (hasTime()) place.worker().memory().write(EntryLimit.heapBytesOfReminder(key));
     super.remind(key, oldDueMillis, newDueMillis);
     GatheredUnit unit = newDueMillis == 0 ? null : known.get(Bytes.of(units.startOf(key)));
     if (unit == null || unit.ownTtlMillis <= newDueMillis) return;

@@ -9,9 +9,9 @@ import java.util.ArrayList;
 /** What the leader knows of one key: its newest version, committed or not. A row of {@code KeyTable}. */
 public final class KeyState extends LockableKey {
   /** Objects, array headers, table slot: measured with a heap histogram, rounded up. */
-  private static final int OVERHEAD_BYTES = 144;
+  static final int OVERHEAD_BYTES = 144;
 
-  private static final int ENTRY_BYTES = 8;
+  static final int ENTRY_BYTES = 8;
 
   public enum Knowledge {
     /** Nothing: as if the row were not there. */
@@ -130,7 +130,7 @@ public final class KeyState extends LockableKey {
     return loggedBytes(key, value);
   }
 
-  static int loggedBytes(byte[] key, byte[] value) {
+  public static int loggedBytes(byte[] key, byte[] value) {
     return ENTRY_BYTES + key.length + (value == null ? 0 : value.length);
   }
 

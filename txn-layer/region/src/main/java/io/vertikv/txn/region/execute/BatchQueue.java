@@ -197,6 +197,14 @@ public final class BatchQueue {
 
   void wrote(long bytes) { openBytes += bytes; }
 
+  /** At least what the writes of the open batch take in its entry. */
+  long openBytes() { return openBytes; }
+
+  /** The open batch is {@link #full} from here on. */
+  void endEarly() {
+    openBytes = Math.max(openBytes, config.batchBytesMax());
+  }
+
   public void remembers(byte[] outcome) {
     openBytes += outcome.length;
     openOutcomeBytes += outcome.length;

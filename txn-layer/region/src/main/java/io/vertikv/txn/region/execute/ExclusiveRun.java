@@ -126,7 +126,7 @@ final class ExclusiveRun {
     tx.locks().letPass();
     // An observer of the region would have to read all of it again.
     bypassesTable = effects.installOn(tx, !runner.journal().isContinuous());
-    finisher.finish(parked.operation);
+    finisher.finishAlone(parked.operation);
     runner.endRun();
   }
 

@@ -9,6 +9,7 @@ import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionTraffic;
 import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.EntryLimit;
 import io.vertikv.txn.region.execute.tx.RegionTx;
 import io.vertikv.txn.region.execute.tx.WorkMemory;
 import io.vertikv.txn.region.role.OperationTrait;
@@ -23,8 +24,6 @@ import org.slf4j.LoggerFactory;
  */
 final class OperationFinisher {
   private static final Logger LOG = LoggerFactory.getLogger(OperationFinisher.class);
-  /** Short keys and values take so many times more memory than bytes in the entry. */
-  private static final int MEMORY_OF_ENTRY = 2;
 
   /** The parts of the region that learn of an accepted operation. */
   record Listeners(Deduplicator requests, AfterCommitQueue afterCommit, RegionTraffic traffic, RegionJournal journal,
@@ -33,19 +32,19 @@ final class OperationFinisher {
   private final Loop loop;
   private final OutcomeNotifier outcomes;
   private final CommittedChanges changes;
-  private final long entryBytesMax;
+  private final EntryLimit limit;
   private final WorkMemory memory;
   private final RegionTx tx;
   private final BatchQueue batches;
   private final Listeners listeners;
   private RaftGroup group;
 
-  OperationFinisher(RegionExecutor.Parts parts, long entryBytesMax, WorkMemory memory, RegionTx tx, BatchQueue batches,
+  OperationFinisher(RegionExecutor.Parts parts, EntryLimit limit, WorkMemory memory, RegionTx tx, BatchQueue batches,
       Listeners listeners) {
     this.loop = parts.loop();
     this.outcomes = parts.outcomes();
     this.changes = parts.changes();
-    this.entryBytesMax = entryBytesMax;
+    this.limit = limit;
     this.memory = memory;
     this.tx = tx;
     this.batches = batches;
@@ -54,12 +53,34 @@ final class OperationFinisher {
 
   void bind(RaftGroup raft) { group = raft; }
 
-  /** Accepts the operation, unless its writes are too large or the disk is full. */
-  void finish(RegionOperation operation) {
+  /**
+   * Accepts the operation, unless its writes are too large or the disk is full.
+   *
+   * @return false: nothing was done, because the writes fit only into an entry of their own
+   */
+  boolean finish(RegionOperation operation) {
     long writtenBytes = tx.undo().writtenBytes();
+    if (refuses(operation, writtenBytes)) return true;
+    if (!fitsOpenBatch(writtenBytes)) return false;
+    accept(operation, writtenBytes);
+    return true;
+  }
+
+  /** As {@link #finish}, for the only writer of a batch. */
+  void finishAlone(RegionOperation operation) {
+    long writtenBytes = tx.undo().writtenBytes();
+    if (!refuses(operation, writtenBytes)) accept(operation, writtenBytes);
+  }
+
+  private boolean refuses(RegionOperation operation, long writtenBytes) {
     RegionFailure refusal = writtenBytes == 0 ? null : refusalOf(operation, writtenBytes);
-    if (refusal == null) accept(operation, writtenBytes);
-    else refuse(operation, refusal);
+    if (refusal != null) refuse(operation, refusal);
+    return refusal != null;
+  }
+
+  private boolean fitsOpenBatch(long writtenBytes) {
+    long roomBytes = limit.loggedBytesMax() - batches.openBytes();
+    return writtenBytes == 0 || writtenBytes <= roomBytes || tx.undo().loggedBytes() <= roomBytes;
   }
 
   private void refuse(RegionOperation operation, RegionFailure why) {
@@ -75,11 +96,10 @@ final class OperationFinisher {
 
   /** Null: the writes may be proposed. */
   private RegionFailure refusalOf(RegionOperation operation, long writtenBytes) {
-    long bytesMax = entryBytesMax;
-    if (writtenBytes > MEMORY_OF_ENTRY * bytesMax)
-      return new RegionFailure.TooLarge(writtenBytes, MEMORY_OF_ENTRY * bytesMax);
+    long bytesMax = limit.loggedBytesMax();
     // A commit must never be refused, although another node with more memory may have prepared it.
     if (operation.is(OperationTrait.OF_CLIENT)) bytesMax = Math.min(bytesMax, memory.writeBytesMax());
+    if (writtenBytes > limit.memoryBytesMax()) return new RegionFailure.TooLarge(writtenBytes, limit.memoryBytesMax());
     if (writtenBytes > bytesMax && tx.undo().loggedBytes() > bytesMax)
       return new RegionFailure.TooLarge(tx.undo().loggedBytes(), bytesMax);
     return group.diskFull() ? new RegionFailure.DiskFull("no space left on device") : null;

@@ -27,6 +27,7 @@ import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.apply.AppliedState;
 import io.vertikv.txn.region.apply.WrittenVersions;
 import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.EntryLimit;
 import io.vertikv.txn.region.cache.AbsentVersions;
 import io.vertikv.txn.region.cache.KeyTable;
 import io.vertikv.txn.region.cache.LookAhead;
@@ -164,7 +165,7 @@ public final class OperationRunner implements MergeIntake {
     this.replicationWaiters = new ReplicationWaiters(outcomes, flush);
     this.journal = new RegionJournal(parts.engine(), bounds, tx, index, unapplied, batches);
     this.inbox = new Inbox(loop, new DeferredOperations(this::unitsAreReadable), parking, outcomes);
-    this.finisher = new OperationFinisher(parts, config.entryBytesMax(), memory, tx, batches,
+    this.finisher = new OperationFinisher(parts, new EntryLimit(config.entryBytesMax()), memory, tx, batches,
         new OperationFinisher.Listeners(once, afterCommit, traffic, journal, waiters, parking));
     this.exclusive = new ExclusiveRun(this, finisher, parking, tx, detached);
     this.joint = new JointIntake(this, finisher, tx, batches, parts.timestamps());
@@ -672,8 +673,15 @@ public final class OperationRunner implements MergeIntake {
       refuse(operation, thrown);
       return true;
     }
-    finisher.finish(operation);
-    return true;
+    if (finisher.finish(operation)) return true;
+    runFirstInNextBatch(parkedOf(operation, parked));
+    return false;
+  }
+
+  private void runFirstInNextBatch(ParkedOperation parked) {
+    undoAndHoldLane(parked.operation);
+    batches.endEarly();
+    parking.wakeFirst(parked);
   }
 
   private void beginOperation(RegionOperation operation, ParkedOperation parked) {

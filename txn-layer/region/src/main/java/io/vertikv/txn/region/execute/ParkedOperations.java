@@ -58,6 +58,11 @@ public final class ParkedOperations {
     ready.add(parked);
   }
 
+  /** As {@link #wake}, ahead of all others. */
+  void wakeFirst(ParkedOperation parked) {
+    ready.addFirst(parked);
+  }
+
   /** The next operation that may be run again, or null. */
   ParkedOperation poll() { return ready.poll(); }
 

@@ -59,6 +59,9 @@ class WorkMemoryTest {
         tx.put(bytes("k0"), bytes("1"));
         while (true) tx.execution().keep(100);
       }));
+      assertInstanceOf(RegionFailure.TooLarge.class, run(store, mode, tx -> {
+        for (long due = Long.MAX_VALUE;; due--) tx.remind(bytes("k0"), due, due - 1);
+      }));
       assertNull(run(store, mode, tx -> {
         assertNull(tx.get(bytes("k0")));
         for (int command = 0; command < 10; command++) {

@@ -23,12 +23,14 @@ import io.vertikv.txn.StagedWrite;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Version;
 import io.vertikv.txn.Waiter;
+import io.vertikv.txn.WriteSize;
 import io.vertikv.txn.action.TransactionRecord.State;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.mvcc.MvccCursor;
 import io.vertikv.txn.mvcc.MvccReader;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.apply.DueCursor;
+import io.vertikv.txn.region.batch.EntryLimit;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.lock.UnitLocked;
 import java.util.ArrayList;
@@ -166,6 +168,12 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   protected void writes(byte[] key, byte[] value) {
     require(key);
     memory.write(KeyState.sizeBytes(key, value));
+  }
+
+  @Override
+  public void remind(byte[] key, long oldDueMillis, long newDueMillis) {
+    memory.write(EntryLimit.heapBytesOfReminder(key));
+    super.remind(key, oldDueMillis, newDueMillis);
   }
 
   @Override
@@ -379,6 +387,9 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
 
   @Override
   public void writeAsOf(long commitTs) { throw onlyOnLoop(); }
+
+  @Override
+  public void requireFit(WriteSize commit) { throw onlyOnLoop(); }
 
   @Override
   public void commitsRecord(byte[] key, int largestValueBytes) { throw onlyOnLoop(); }

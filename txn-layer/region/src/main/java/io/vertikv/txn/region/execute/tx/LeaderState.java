@@ -113,7 +113,7 @@ public final class LeaderState {
   }
 
   void remind(byte[] key, long oldDueMillis, long newDueMillis) {
-    undo.add(UndoStack.Kind.REMINDER);
+    undo.reminded(key);
     run.batch().reminders.add(new Batch.Reminder(key, oldDueMillis, newDueMillis));
     if (EndedTransactions.isOne(newDueMillis)) ends(rows.row(key));
     long millisAway = Math.abs(newDueMillis - run.nowMillis());
@@ -159,9 +159,10 @@ public final class LeaderState {
   void dropRange(KeyRange range) {
     run.cut();
     locks.rangeDeleted();
-    rows.noteDeletesIn(bounds.range().intersect(range));
-    undo.add(UndoStack.Kind.RANGE);
-    run.batch().deletedRanges.add(bounds.range().intersect(range));
+    KeyRange own = bounds.range().intersect(range);
+    rows.noteDeletesIn(own);
+    undo.deleted(own);
+    run.batch().deletedRanges.add(own);
     run.batch().deletedAsOf = run.asOf();
     run.gateOnOpen();
   }

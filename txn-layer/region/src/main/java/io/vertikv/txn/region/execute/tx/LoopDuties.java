@@ -10,11 +10,15 @@ import io.vertikv.txn.OverlayCursor;
 import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Waiter;
+import io.vertikv.txn.WriteSize;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.RegionBounds;
+import io.vertikv.txn.region.RegionConfig;
+import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.apply.CopyingEntry;
 import io.vertikv.txn.region.apply.HistoryHolds;
+import io.vertikv.txn.region.batch.EntryLimit;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.RecentDeletes;
 import io.vertikv.txn.region.lock.LockTable;
@@ -37,6 +41,7 @@ public final class LoopDuties implements LeaderDuties {
   private final LongSupplier uniqueId;
   private final Predicate<Feature> supports;
   private final int tableBytesMin;
+  private final EntryLimit entryLimit;
   private final ArrayList<Participant.Request> remembered = new ArrayList<>(0);
   private final RecentDeletes deletes = new RecentDeletes();
   /** Null: the operation does not wait for anybody. */
@@ -45,8 +50,9 @@ public final class LoopDuties implements LeaderDuties {
   private long issuedTs;
 
   LoopDuties(RegionTx tx, RegionBounds bounds, HistoryHolds holds, Predicate<Participant.Request> isNew,
-      Predicate<byte[]> isAwaited, int tableBytesMin) {
-    this.tableBytesMin = tableBytesMin;
+      Predicate<byte[]> isAwaited, RegionConfig config) {
+    this.tableBytesMin = config.tableBytesMin();
+    this.entryLimit = new EntryLimit(config.entryBytesMax());
     this.locks = tx.locks();
     this.run = tx.run();
     this.rows = tx.rows();
@@ -141,6 +147,12 @@ public final class LoopDuties implements LeaderDuties {
   public void forceEntry() {
     run.batch().tellsTime = true;
     run.gateOnOpen();
+  }
+
+  @Override
+  public void requireFit(WriteSize commit) {
+    RegionFailure refusal = entryLimit.refusalOf(commit);
+    if (refusal != null) throw new WorkMemory.Lacking(refusal);
   }
 
   @Override

@@ -100,7 +100,7 @@ public final class RegionTx extends AbstractTx {
     this.rows = new LeaderRows(layers, locks, drafts, run, meter, undo);
     this.scans = new LeaderScans(layers, locks, run, meter);
     this.state = new LeaderState(layers, locks, run, undo, rows, holds.leases());
-    this.duties = new LoopDuties(this, bounds, holds, isNew, isAwaited, config.tableBytesMin());
+    this.duties = new LoopDuties(this, bounds, holds, isNew, isAwaited, config);
   }
 
   // For the executor.
@@ -211,7 +211,7 @@ public final class RegionTx extends AbstractTx {
   private boolean put(Batch.Bulk bulk) {
     if (bulk.isEmpty()) return false;
     run.batch().bulk = bulk;
-    undo.add(UndoStack.Kind.BULK);
+    undo.putInBulk();
     run.gateOnOpen();
     return true;
   }

@@ -1,6 +1,8 @@
 package io.vertikv.txn.region.execute.tx;
 
+import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.region.batch.Batch;
+import io.vertikv.txn.region.batch.EntryLimit;
 import io.vertikv.txn.region.batch.KeyState;
 import io.vertikv.txn.region.batch.KeyState.Knowledge;
 import io.vertikv.txn.region.cache.KeyTable;
@@ -117,8 +119,18 @@ public final class UndoStack {
     u.delta = delta;
   }
 
-  /** For the last reminder or range of the batch, or its bulk. */
-  void add(Kind kind) { nextUndo(kind); }
+  /** For the last reminder of the batch. A script may move the reminder of one row again and again, and the entry has each move. */
+  void reminded(byte[] key) {
+    memory.write(EntryLimit.heapBytesOfReminder(key));
+    nextUndo(Kind.REMINDER).delta = EntryLimit.loggedBytesOfReminder(key);
+  }
+
+  /** For the last range of the batch. */
+  void deleted(KeyRange range) {
+    nextUndo(Kind.RANGE).delta = KeyState.loggedBytes(range.start(), range.end());
+  }
+
+  void putInBulk() { nextUndo(Kind.BULK); }
 
   /** For settings, leases, the safe point and the versions of absent keys. */
   void add(Kind kind, Runnable step) {
@@ -201,9 +213,9 @@ public final class UndoStack {
   private long bytesOfWritten(ToIntFunction<KeyState> each) {
     long bytes = run.batch().bulk.loggedBytes();
     for (int i = 0; i < undoCount; i++) {
-      KeyState state = undo.get(i).state;
-      if (state != null) bytes += each.applyAsInt(state);
-      else if (undo.get(i).link != null) bytes += undo.get(i).delta;
+      Undo done = undo.get(i);
+      if (done.state != null) bytes += each.applyAsInt(done.state);
+      else if (done.link != null || done.kind == Kind.REMINDER || done.kind == Kind.RANGE) bytes += done.delta;
     }
     return bytes;
   }
