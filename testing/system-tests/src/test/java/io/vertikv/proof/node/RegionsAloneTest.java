@@ -2,6 +2,7 @@ package io.vertikv.proof.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
@@ -109,6 +110,23 @@ class RegionsAloneTest {
       awaitRegions(4, node);
       assertEquals(100, client.dbSize());
       assertEquals(List.of("a", "b", "c", "v4"), client.mget("k1", "k2", "k3", "k4"));
+    }
+  }
+
+  /** The entry would repeat the key for each shorter TTL, and have 80 MB. */
+  @Test
+  void aScriptThatChangesATtlTooOftenIsRefusedInOneRegionAndInSeveral() {
+    String key = "k".repeat(4_000);
+    String script = "for _, key in ipairs(KEYS) do redis.call('SET', key, 1) end "
+        + "for i = 1, 20000 do redis.call('EXPIRE', KEYS[1], 1e8 - 1e3 * i) end";
+    try (TestNode node = start(); Jedis client = client(node)) {
+      ctl(node, "split", "--even", "2");
+      for (List<String> keys : List.of(List.of(key), List.of(key, "a", "b"))) {
+        String error = assertThrows(JedisDataException.class, () -> client.eval(script, keys, List.of())).getMessage();
+        assertTrue(error.startsWith("ERR the command would write or hold"), error);
+        assertEquals(0, client.dbSize());
+      }
+      assertEquals("OK", client.mset(key, "1", "a", "2", "b", "3"));
     }
   }
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * One set, too large for a log entry, is renamed and stored anew while members are added. It must always exist under exactly one of its names, with as
- * many members as it counts, all that were acknowledged and none that was refused.
+ * many members as it counts, all that were acknowledged and none that was refused. A script whose changes of a TTL exceed an entry must be refused.
  */
 public final class LargeValueWorkload extends CheckingWorkload {
   private static final List<String> NAMES = List.of("large:a", "large:b", "large:c");
@@ -29,6 +29,10 @@ public final class LargeValueWorkload extends CheckingWorkload {
   private static final String READ = "local names = redis.call('SMEMBERS', key) "
       + "if #names ~= redis.call('SCARD', key) then return redis.error_reply('ERR its size is wrong') end "
       + "for i = 1, #names do names[i] = names[i]:match('%w+') end return names";
+  private static final String TTL_KEY = "large:ttl" + "-".repeat(4_000);
+  /** The entry would repeat the key for each shorter TTL: 1.6 MB, which is more than the simulator's entries may have. */
+  private static final String SHORTEN_TTL = "redis.call('SET', KEYS[1], 1) "
+      + "for i = 1, 400 do redis.call('EXPIRE', KEYS[1], 1e8 - 1e5 * i) end return 1";
 
   private final int memberBytes;
   private final Set<String> acknowledged = new HashSet<>();
@@ -40,6 +44,7 @@ public final class LargeValueWorkload extends CheckingWorkload {
   private int tried;
   private int renamed;
   private boolean over;
+  private boolean hasShortenedTtl;
 
   /** @param bytes of the set */
   public LargeValueWorkload(Consumer<String> violation, int bytes) {
@@ -50,11 +55,20 @@ public final class LargeValueWorkload extends CheckingWorkload {
   @Override
   public Question next(int client, int node, RandomGenerator random) {
     if (acknowledged.size() < LONG_MEMBERS) return create(client);
+    if (!hasShortenedTtl) return shortenTtl();
     // A run with many faults may not have come so far.
     if (stopped && renamed == 0) return client == 0 ? rename() : null;
     if (stopped) return writing == 0 && !over ? read(true) : null;
     if (client == 0) return random.nextInt(4) == 0 ? read(false) : write(ADD);
     return random.nextBoolean() ? write(MOVES.get(random.nextInt(MOVES.size()))) : rename();
+  }
+
+  private Question shortenTtl() {
+    hasShortenedTtl = true;
+    return new Question(List.of("EVAL", SHORTEN_TTL, "1", TTL_KEY), reply -> {
+      if (!(reply instanceof WireReply.Failure(String message) && message.contains("more than the limit")))
+        violation.accept("large value: too many changes of a TTL were answered: " + reply);
+    }, _ -> {});
   }
 
   private Question rename() {
