@@ -43,6 +43,7 @@ public final class FieldRecord {
   static void moved(Tx tx, byte[] record, byte[] from, byte[] to) {
     long dueMillis = expireAtMillis(record);
     if (dueMillis == 0) return;
+    ExpiringName.check(to, dueMillis);
     tx.remind(from, dueMillis, 0);
     tx.remind(to, 0, dueMillis);
   }

@@ -159,6 +159,7 @@ public final class KeyEntry {
     long filedMillis = stored == null ? 0 : stored.reminderMillis();
     if (deadlineMillis == oldMillis) return filedMillis;
     if (deadlineMillis > oldMillis && filedMillis != 0 && filedMillis >= tx.nowMillis()) return filedMillis;
+    ExpiringName.check(key.header(), deadlineMillis);
     // Whatever this clock says: in a transaction over several regions it may be behind that of the sweep.
     if (filedMillis != oldMillis) tx.remind(key.header(), oldMillis, 0);
     tx.remind(key.header(), filedMillis, deadlineMillis);

@@ -136,6 +136,7 @@ public final class RedisHash {
   /** 0: none. */
   private void moveDeadline(byte[] key, long oldMillis, long newMillis) {
     if (oldMillis == newMillis) return;
+    ExpiringName.check(key, newMillis);
     tx.remind(key, oldMillis, newMillis);
     if (oldMillis != 0) deadlines = deadlines.without(oldMillis);
     if (newMillis != 0) deadlines = deadlines.with(newMillis);

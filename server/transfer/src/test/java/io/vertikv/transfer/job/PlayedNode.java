@@ -239,7 +239,13 @@ final class PlayedNode implements Loop, CopyRuntime, Transport {
     synchronized (LoggerFactory.class) {
       logger = (Logger) LoggerFactory.getLogger(writer);
     }
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    Thread own = Thread.currentThread();
+    ListAppender<ILoggingEvent> lines = new ListAppender<>() {
+      @Override
+      protected void append(ILoggingEvent line) {
+        if (Thread.currentThread().equals(own)) super.append(line);
+      }
+    };
     lines.start();
     logger.addAppender(lines);
     try {

@@ -26,6 +26,8 @@ public final class CutSearch {
   /** Of their keys, which may be long: then there are fewer keys in a region, and fewer places suffice. */
   private static final long PLACES_BYTES_MAX = 8 << 20;
   private static final int PLACES_MIN = 4;
+  /** All cuts of a split go into one log entry. */
+  private static final long CUTS_BYTES_MAX = 12 << 20;
   /** The rest of a unit is skipped after so many bytes, because estimates of less are too rough. */
   static final long UNIT_BYTES_READ = 1 << 20;
   /** A border that is so near, in the weight of one piece, is better than the exact place. */
@@ -120,11 +122,14 @@ public final class CutSearch {
     byte[] least = range.start();
     long near = Math.max(1, Math.round(total * NEAR / pieces));
     long lastBefore = -near;
+    long cutsBytes = 0;
     for (int i = 1; i < pieces; i++) {
       Place best = nearest(total * i / pieces, near, least);
       // Several targets may lie in one large unit, and must not each cut off a small unit behind it.
       if (best == null || best.before - lastBefore < near) continue;
+      if (!cuts.isEmpty() && cutsBytes + best.key.length > CUTS_BYTES_MAX) continue;
       cuts.add(best.key);
+      cutsBytes += best.key.length;
       lastBefore = best.before;
       least = best.key;
     }

@@ -74,8 +74,20 @@ class CutSearchTest {
   @Test
   void longKeysAreNotAllRemembered() {
     int unitBytes = 1 << 20;
+    CutSearch search = searchAmongKeys(64, unitBytes);
+    List<byte[]> cuts = search.run(engine, KeyRange.ALL, 2);
+    assertEquals(32, unit(cuts.getFirst()), 8);
+    assertTrue(search.placesBytes() <= 8L * unitBytes, search.placesBytes() + " bytes of places");
+  }
+
+  @Test
+  void cutsThatAreTooLongForOneEntryAreLeftToLaterSplits() {
+    assertEquals(2, searchAmongKeys(5, 5 << 20).run(engine, KeyRange.ALL, 5).size());
+  }
+
+  private CutSearch searchAmongKeys(int count, int unitBytes) {
     EngineBatch batch = new EngineBatch();
-    for (int unit = 0; unit < 64; unit++) {
+    for (int unit = 0; unit < count; unit++) {
       batch.put(Family.WRITE, ByteBuffer.allocate(unitBytes).putInt(unit).array(), new byte[1]);
     }
     engine.write(batch);
@@ -101,10 +113,7 @@ class CutSearchTest {
       @Override
       public byte[] borderBetween(byte[] before, byte[] start) { return null; }
     };
-    CutSearch search = new CutSearch(whole, CutSearch.Weight.BYTES);
-    List<byte[]> cuts = search.run(engine, KeyRange.ALL, 2);
-    assertEquals(32, unit(cuts.getFirst()), 8);
-    assertTrue(search.placesBytes() <= 8L * unitBytes, search.placesBytes() + " bytes of places");
+    return new CutSearch(whole, CutSearch.Weight.BYTES);
   }
 
   @Test

@@ -2,13 +2,16 @@ package io.vertikv.redis.type.generic;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.memory.MemoryTx;
 import io.vertikv.redis.memory.Sweeps;
+import io.vertikv.redis.reply.CommandError;
 import io.vertikv.redis.type.Key;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.Keyspace;
+import io.vertikv.redis.type.RedisHash;
 import io.vertikv.redis.type.string.RedisString;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,6 +44,19 @@ class ExtendedTtlTest {
     tx.advance(200);
     Sweeps.expire(tx, 10);
     assertNothingIsLeft();
+  }
+
+  @Test
+  void aNameThatIsTooLongForItsRemovalGetsNoTtl() {
+    Key ofZeros = new Key(0, new byte[6 << 20]);
+    set(ofZeros, 0);
+    assertThrows(CommandError.class, () -> set(ofZeros, start + 100));
+    assertTrue(KeyEntry.of(tx, ofZeros).remove());
+    set(new Key(0, new byte[5 << 20]), start + 100);
+
+    RedisHash hash = RedisHash.of(tx, KEY);
+    hash.put(new byte[13 << 20], new byte[1], 0);
+    assertThrows(CommandError.class, () -> hash.expire(new byte[13 << 20], start + 100));
   }
 
   @Test

@@ -42,7 +42,11 @@ public final class Batch implements Version, CommitTimes {
       return new Bulk(rows, null, bytes);
     }
 
-    public static Bulk filling(PackedRows gapRows) { return new Bulk(List.of(), gapRows, gapRows.sizeBytes()); }
+    /** A table entry repeats its first and last key. */
+    public static Bulk filling(PackedRows gapRows) {
+      KeyRange gap = gapRows.range();
+      return new Bulk(List.of(), gapRows, gapRows.sizeBytes() + KeyState.loggedBytes(gap.start(), gap.end()));
+    }
 
     public boolean isEmpty() { return rows.isEmpty() && gapRows == null; }
 

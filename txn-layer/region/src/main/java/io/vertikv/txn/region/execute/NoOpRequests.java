@@ -13,16 +13,21 @@ import java.util.List;
 final class NoOpRequests {
   /** So many are worth a log entry of their own. */
   private static final int COUNT_MAX = 1 << 10;
+  /** Their outcomes join an entry after its size was checked, so they must fit into what is kept for its head. */
+  private static final int OUTCOME_BYTES_MAX = 32 << 10;
 
   /** @param outcome null: it was answered, and nobody remembers how */
   private record Idle(RequestId request, byte[] outcome) {}
 
   private final List<Idle> all = new ArrayList<>();
+  private int outcomeBytes;
   private boolean refusals;
 
   /** A long outcome is of a reading; to read again is better than not to know. */
   void add(RequestId request, byte[] outcome) {
-    if (outcome.length <= RegionConfig.OUTCOME_BYTES_MAX) all.add(new Idle(request, outcome));
+    if (outcome.length > RegionConfig.OUTCOME_BYTES_MAX) return;
+    all.add(new Idle(request, outcome));
+    outcomeBytes += outcome.length;
   }
 
   /** One that is not to be done any more. */
@@ -36,7 +41,7 @@ final class NoOpRequests {
     return refusals;
   }
 
-  boolean isFull() { return all.size() >= COUNT_MAX; }
+  boolean isFull() { return all.size() >= COUNT_MAX || outcomeBytes >= OUTCOME_BYTES_MAX; }
 
   /** The open batch tells of them. */
   void tell(RequestMemory requests, BatchQueue batches) {
@@ -51,6 +56,7 @@ final class NoOpRequests {
   /** With the reign. */
   void drop() {
     all.clear();
+    outcomeBytes = 0;
     refusals = false;
   }
 }

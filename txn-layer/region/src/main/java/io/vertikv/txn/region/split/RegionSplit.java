@@ -48,6 +48,9 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
     }
   }
 
+  /** They go into one log entry. */
+  private static final int STARTS_BYTES_MAX = 48 << 20;
+
   public RegionSplit {
     children = List.copyOf(children);
   }
@@ -85,6 +88,8 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
   /** Null: these children can split off this region; or why not. */
   public static String refusal(Region parent, List<SplitChild> children, Membership members, PeerAddresses homes) {
     if (children.isEmpty()) return "no children";
+    if (children.stream().mapToLong(child -> child.start().length).sum() > STARTS_BYTES_MAX)
+      return "the first keys of its children take more than " + STARTS_BYTES_MAX + " bytes";
     if (members.isJoint()) return "its peers are being changed";
     for (int i = 0; i < members.peers().size(); i++) {
       long peer = members.peers().at(i);

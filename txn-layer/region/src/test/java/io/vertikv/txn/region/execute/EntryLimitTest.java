@@ -4,6 +4,7 @@ import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.get;
 import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import io.vertikv.raft.log.LogEntry;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.BufferedTx.Reminder;
+import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
@@ -24,6 +26,7 @@ import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionConfig;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.RequestId;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
@@ -98,6 +101,25 @@ class EntryLimitTest {
     int largest = largest(length -> run(put("a", "v".repeat(length))));
 
     assertTrue(largest > 0.99 * ENTRY_BYTES_MAX, largest + " bytes");
+  }
+
+  @Test
+  void theRangeOfATableEntryCounts() {
+    assertTooLarge(run(operation(Mode.EXCLUSIVE, null, tx -> {
+      try (Cursor gap = tx.region().scanBounded(KeyRange.ALL)) {
+        assertFalse(gap.next());
+      }
+      tx.put(bytes("k".repeat(ENTRY_BYTES_MAX / 2)), new byte[1]);
+    })));
+  }
+
+  @Test
+  void theOutcomesOfRequestsThatWroteNothingDoNotPileUpForOneEntry() {
+    long before = leader.group.status().lastIndex();
+    for (int i = 1; i <= 40; i++)
+      run(new TestOperation(Mode.WRITE, null, _ -> "v".repeat(1_000)).named(new RequestId(1, i, false)));
+
+    assertEquals(before + 1, leader.group.status().lastIndex());
   }
 
   @Test

@@ -39,6 +39,7 @@ import io.vertikv.txn.region.split.SplitChild;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -676,6 +677,13 @@ class ReplicasComeAndGoTest {
     assertEquals("it is not known here where peer 3 lives", RegionSplit.refusal(stores.founded,
         List.of(new SplitChild(CHILD, bytes("m"), CHILDS_PEERS)), stores.founded.membership(),
         PeerAddresses.of(Map.of(1L, 1L, 2L, 2L))));
+  }
+
+  @Test
+  void aRegionDoesNotSplitAtKeysThatWouldExceedAnEntry() {
+    List<SplitChild> children = Collections.nCopies(64, new SplitChild(CHILD, new byte[1 << 20], CHILDS_PEERS));
+    assertEquals("the first keys of its children take more than 50331648 bytes", RegionSplit.refusal(stores.founded,
+        children, stores.founded.membership(), PeerAddresses.of(Map.of())));
   }
 
   @Test
