@@ -3,6 +3,7 @@ package io.vertikv.txn.region;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.region.role.OutcomeCodec;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -81,6 +82,8 @@ public class TestOperation implements RegionOperation, RequestContext, OutcomeCo
   public void forgottenBefore(Consumer<RequestId> each) {
     if (refused != null) each.accept(refused);
   }
+
+  public static long absentVersion(Tx tx, String key) { return tx.execution().absentVersions(List.of(bytes(key)))[0]; }
 
   public static byte[] bytes(String text) { return text.getBytes(StandardCharsets.UTF_8); }
 

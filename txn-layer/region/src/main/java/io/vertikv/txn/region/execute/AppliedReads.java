@@ -4,6 +4,7 @@ import io.vertikv.store.group.GroupRead;
 import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.region.Freshness;
+import io.vertikv.txn.region.OutcomeNotifier;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ public final class AppliedReads {
 
   private final Loop loop;
   private final DetachedRuns detached;
+  private final OutcomeNotifier outcomes;
   private RaftGroup group;
   private ArrayList<RegionOperation> readable = new ArrayList<>();
   /** The reads of the past that wait for the group. */
@@ -38,9 +40,10 @@ public final class AppliedReads {
   private long ranNanos;
   private boolean ranLately;
 
-  AppliedReads(Loop loop, DetachedRuns detached) {
+  AppliedReads(Loop loop, DetachedRuns detached, OutcomeNotifier outcomes) {
     this.loop = loop;
     this.detached = detached;
+    this.outcomes = outcomes;
   }
 
   void bind(RaftGroup raft) { group = raft; }
@@ -121,7 +124,7 @@ public final class AppliedReads {
     readable = new ArrayList<>();
     if (suspended || frozen) {
       String reason = frozen ? "the region is being merged" : "the replica is taking a snapshot";
-      for (RegionOperation operation : all) operation.failed(new RegionFailure.Unavailable(reason));
+      for (RegionOperation operation : all) outcomes.failed(operation, new RegionFailure.Unavailable(reason));
       return;
     }
     for (int from = 0; from < all.size(); from += CHUNK) {
@@ -162,7 +165,7 @@ public final class AppliedReads {
     public void failed() {
       if (!end()) return;
       // Trying again here would be in vain for good.
-      operation.failed(group.isRetired()
+      outcomes.failed(operation, group.isRetired()
           ? new RegionFailure.Unavailable("the replica takes no part any more")
           : new RegionFailure.NotLeader(group.leaderStore()));
     }

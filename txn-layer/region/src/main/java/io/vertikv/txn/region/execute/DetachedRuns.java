@@ -117,7 +117,14 @@ final class DetachedRuns {
   }
 
   private void readApplied(List<RegionOperation> operations, Executor workers) {
-    EngineSnapshot snapshot = parts.engine().snapshot();
+    EngineSnapshot snapshot;
+    try {
+      snapshot = parts.engine().snapshot();
+    } catch (RuntimeException damage) {
+      RegionFailure elsewhere = unreadable(damage);
+      for (RegionOperation operation : operations) telling.failed(operation, elsewhere);
+      return;
+    }
     SplittableRandom random = new SplittableRandom(parts.random().nextLong());
     ExpiryTime time = ExpiryTime.of(parts.loop());
     workers.execute(() -> {

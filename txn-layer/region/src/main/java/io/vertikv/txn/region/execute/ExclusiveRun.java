@@ -114,18 +114,24 @@ final class ExclusiveRun {
       advance();
       return;
     }
-    stage = Stage.INSTALLED;
-    if (failure != null) runner.outcomes().failed(parked.operation, failure);
-    else install(effects);
+    if (failure == null) {
+      install(effects);
+    } else {
+      stage = Stage.INSTALLED;
+      runner.outcomes().failed(parked.operation, failure);
+    }
     advance();
   }
 
   private void install(DetachedTx effects) {
+    // If the installation fails, the operation is in no batch. The end of the leadership must then refuse it, and drops its writes.
+    stage = Stage.WAITING;
     runner.beginRun();
     tx.beginOperation(false);
     tx.locks().letPass();
     // An observer of the region would have to read all of it again.
     bypassesTable = effects.installOn(tx, !runner.journal().isContinuous());
+    stage = Stage.INSTALLED;
     finisher.finishAlone(parked.operation);
     runner.endRun();
   }

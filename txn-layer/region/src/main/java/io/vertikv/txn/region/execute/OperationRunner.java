@@ -169,7 +169,7 @@ public final class OperationRunner implements MergeIntake {
         new OperationFinisher.Listeners(once, afterCommit, traffic, journal, waiters, parking));
     this.exclusive = new ExclusiveRun(this, finisher, parking, tx, detached);
     this.joint = new JointIntake(this, finisher, tx, batches, parts.timestamps());
-    this.appliedReads = new AppliedReads(loop, detached);
+    this.appliedReads = new AppliedReads(loop, detached, outcomes);
     this.past = new HistoricalReads(tx, batches, appliedReads);
   }
 
@@ -717,8 +717,17 @@ public final class OperationRunner implements MergeIntake {
     if (tx.locks().acts()) parked.rounds = 0;
     tx.rollbackOperation();
     if (parking.park(parked)) return;
-    if (parked.operation.mode() == RegionOperation.Mode.READ) readOnWorker(parked);
-    else runAlone(parked);
+    if (parked.operation.mode() != RegionOperation.Mode.READ) {
+      runAlone(parked);
+      return;
+    }
+    try {
+      readOnWorker(parked);
+    } catch (RuntimeException damage) {
+      // No worker will report. The replica fails, and the end of its leadership refuses what is parked.
+      parking.wakeFirst(parked);
+      throw damage;
+    }
   }
 
   private void refuse(RegionOperation operation, RuntimeException thrown) {

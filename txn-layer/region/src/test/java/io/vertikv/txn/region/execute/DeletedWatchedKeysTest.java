@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.execute;
 
+import static io.vertikv.txn.region.TestOperation.absentVersion;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.put;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -37,8 +38,6 @@ class DeletedWatchedKeysTest {
     return operation.result;
   }
 
-  private static long absentVersion(Tx tx) { return tx.execution().absentVersions(List.of(KEY))[0]; }
-
   private TestStore open(boolean inMemory) throws IOException, InterruptedException {
     return new TestStore(folder, new MemoryEngine((_, _) -> !inMemory), RegionConfig.defaults(), Runnable::run);
   }
@@ -49,12 +48,12 @@ class DeletedWatchedKeysTest {
       throws Exception {
     try (TestStore store = open(inMemory)) {
       if (exists) store.run(put("c", "1"));
-      Object watched = run(store, DeletedWatchedKeysTest::absentVersion);
+      Object watched = run(store, tx -> absentVersion(tx, "c"));
       run(store, tx -> {
         tx.region().deleteRange(KeyRange.prefix(KEY));
         return "OK";
       });
-      assertEquals(changes, !watched.equals(run(store, DeletedWatchedKeysTest::absentVersion)));
+      assertEquals(changes, !watched.equals(run(store, tx -> absentVersion(tx, "c"))));
     }
   }
 
@@ -62,10 +61,10 @@ class DeletedWatchedKeysTest {
   void eachDeleteWithoutAReadChangesItsVersion() throws Exception {
     try (TestStore store = open(false)) {
       assertEquals(3, run(store, tx -> {
-        Set<Long> versions = new HashSet<>(List.of(absentVersion(tx)));
+        Set<Long> versions = new HashSet<>(List.of(absentVersion(tx, "c")));
         for (int i = 0; i < 2; i++) {
           tx.delete(KEY);
-          versions.add(absentVersion(tx));
+          versions.add(absentVersion(tx, "c"));
         }
         return versions.size();
       }));

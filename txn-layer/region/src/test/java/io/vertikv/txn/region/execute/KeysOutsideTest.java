@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.execute;
 
+import static io.vertikv.txn.region.TestOperation.absentVersion;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.get;
 import static io.vertikv.txn.region.TestOperation.put;
@@ -42,8 +43,8 @@ class KeysOutsideTest {
   @TempDir
   Path folder;
 
-  private TestStore open(boolean inMemory) throws Exception {
-    return new TestStore(folder, new MemoryEngine((family, key) -> inMemory), RegionConfig.defaults(), Runnable::run,
+  private TestStore open(boolean cold) throws Exception {
+    return new TestStore(folder, new MemoryEngine((family, key) -> cold), RegionConfig.defaults(), Runnable::run,
         RANGE);
   }
 
@@ -53,8 +54,8 @@ class KeysOutsideTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aKeyOutsideFailsTheOperationAndUndoesIt(boolean inMemory) throws Exception {
-    try (TestStore store = open(inMemory)) {
+  void aKeyOutsideFailsTheOperationAndUndoesIt(boolean cold) throws Exception {
+    try (TestStore store = open(cold)) {
       TestOperation read = get("a");
       TestOperation write = put("m", "x");
       TestOperation both = operation(Mode.WRITE, tx -> {
@@ -97,8 +98,8 @@ class KeysOutsideTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aScanOfEverythingIsOneOfTheRegion(boolean inMemory) throws Exception {
-    MemoryEngine engine = new MemoryEngine((family, key) -> inMemory);
+  void aScanOfEverythingIsOneOfTheRegion(boolean cold) throws Exception {
+    MemoryEngine engine = new MemoryEngine((family, key) -> cold);
     try (TestStore whole = new TestStore(folder.resolve("whole"), engine, RegionConfig.defaults(), Runnable::run)) {
       whole.run(put("a", "1"), put("b", "2"), put("lzz", "3"), put("m", "4"));
     }
@@ -178,6 +179,4 @@ class KeysOutsideTest {
       assertEquals(onLoop.result, onWorker.result);
     }
   }
-
-  private static long absentVersion(Tx tx, String key) { return tx.execution().absentVersions(List.of(bytes(key)))[0]; }
 }

@@ -1,5 +1,6 @@
 package io.vertikv.txn.region.replica;
 
+import static io.vertikv.txn.region.TestOperation.absentVersion;
 import static io.vertikv.txn.region.TestOperation.bytes;
 import static io.vertikv.txn.region.TestOperation.get;
 import static io.vertikv.txn.region.TestOperation.put;
@@ -21,6 +22,7 @@ import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.engine.EngineBatch;
 import io.vertikv.store.engine.EngineFailure;
 import io.vertikv.store.engine.Family;
+import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.group.Postponement;
 import io.vertikv.store.group.member.GroupRecord;
 import io.vertikv.store.raftlog.CorruptLog;
@@ -28,6 +30,7 @@ import io.vertikv.store.raftlog.LogPoisoned;
 import io.vertikv.txn.mvcc.HistoryKeys;
 import io.vertikv.txn.region.FaultyEngine;
 import io.vertikv.txn.region.Freshness;
+import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionKeys;
 import io.vertikv.txn.region.RegionOperation.Mode;
@@ -44,9 +47,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** One region's replica breaks, and its store goes on with the others. */
 class QuarantineTest {
@@ -575,9 +581,73 @@ class QuarantineTest {
     engine.failing.put(FaultyEngine.Call.SNAPSHOT, EngineFailure.Kind.CORRUPTION);
     TestOperation alone = new TestOperation(Mode.EXCLUSIVE, null, _ -> "OK");
     second.replica(RIGHT).executor().submit(alone);
+    assertSentToAnotherLeader(List.of(alone));
+  }
+
+  /** Returns once the replica is out of service, and has had time for a second outcome. */
+  private void assertSentToAnotherLeader(List<TestOperation> operations) {
     second.replica(RIGHT).executor().flush();
     stores.loop.until(() -> second.quarantine().holds(RIGHT, 12));
     stores.loop.elapse(100);
-    assertInstanceOf(RegionFailure.NotLeader.class, alone.failure);
+    for (TestOperation each : operations) assertInstanceOf(RegionFailure.NotLeader.class, each.failure);
+  }
+
+  @Test
+  void anOperationWhoseWritesMeetDamageWhenTheyAreInstalledIsSentToAnotherLeader() {
+    stores.lead(RIGHT, 12);
+    stores.run(RIGHT, new TestOperation(Mode.READ, null, tx -> absentVersion(tx, "x")));
+    write(second, "x", new byte[]{99});
+    TestOperation alone = new TestOperation(Mode.EXCLUSIVE, null, tx -> {
+      tx.region().deleteRange(new KeyRange(bytes("z"), bytes("zz")));
+      tx.region().deleteRange(KeyRange.prefix(bytes("x")));
+      return "OK";
+    });
+    second.replica(RIGHT).executor().submit(alone);
+    assertSentToAnotherLeader(List.of(alone));
+    assertEquals("OK", alone.result, "the worker has met no damage");
+    assertEquals("right", stores.run(RIGHT, get("z")).result);
+  }
+
+  @Test
+  void aReadThatGetsNoSnapshotForAWorkerIsSentToAnotherLeaderWithItsLane() throws IOException {
+    FaultyEngine engine = second.restartFaulty();
+    stores.lead(RIGHT, 12);
+    engine.failing.put(FaultyEngine.Call.SNAPSHOT, EngineFailure.Kind.CORRUPTION);
+    Lane lane = new Lane();
+    List<TestOperation> reads = List.of(new TestOperation(Mode.READ, lane, _ -> {
+      throw NotInMemory.INSTANCE;
+    }), new TestOperation(Mode.READ, lane, _ -> "OK"));
+    reads.forEach(second.replica(RIGHT).executor()::submit);
+    assertSentToAnotherLeader(reads);
+  }
+
+  @Test
+  void staleReadsThatGetNoSnapshotAreAllSentToAnotherReplica() throws IOException {
+    FaultyEngine engine = second.restartFaulty();
+    stores.lead(RIGHT, 11);
+    engine.failing.put(FaultyEngine.Call.SNAPSHOT, EngineFailure.Kind.CORRUPTION);
+    // More than one worker takes.
+    List<TestOperation> reads = Stream.generate(() -> get("z")).limit(100).toList();
+    for (TestOperation read : reads) second.replica(RIGHT).executor().reads().read(read, Freshness.STALE);
+    assertSentToAnotherLeader(reads);
+  }
+
+  @ParameterizedTest
+  @EnumSource(Freshness.class)
+  void aDefectInTheCallbackOfARefusedReadSparesTheOtherReadsAndTheReplica(Freshness freshness) {
+    stores.lead(RIGHT, 11);
+    RegionExecutor follower = second.replica(RIGHT).executor();
+    if (freshness == Freshness.STALE) follower.suspend(() -> {});
+    else stores.holdsMessages = message -> message.toPeer() == 12;
+    IllegalStateException defect = new IllegalStateException("expected by this test");
+    follower.reads().read(new TestOperation(Mode.READ, null, _ -> "OK") {
+      @Override
+      public void failed(RegionFailure why) { throw defect; }
+    }, freshness);
+    TestOperation next = get("z");
+    follower.reads().read(next, freshness);
+    assertSame(defect, assertThrows(IllegalStateException.class, () -> stores.loop.elapse(10_000)));
+    assertNotNull(next.failure);
+    assertFalse(second.quarantine().holds(RIGHT));
   }
 }
