@@ -80,6 +80,8 @@ public final class ClusterLink implements Closeable {
     }
   }
 
+  public RespLink.Opener opener() { return opener; }
+
   public CopyRuntime runtime() { return opener.runtime(); }
 
   /**

@@ -167,7 +167,8 @@ public final class ReplicationService implements RedisReplication {
     stopFeeds();
     return vertx.executeBlocking(() -> {
       saver.stop(FAREWELL);
-      // The read of a socket ignores the interrupt. The order changes nothing after that read, so following can end beside it.
+      // The read of a socket ignores the interrupt. Following can end beside the order, which then only withdraws its announcement:
+      // each later change of the cluster begins with a read, which fails on the interrupted thread.
       if (!orders.awaitEnd(FAREWELL)) LOG.info("the node stops while an order of replication waits for another server");
       Following last = following;
       if (last != null) last.stopWithNode();

@@ -147,12 +147,19 @@ public record Ancestry(List<String> ids) {
    */
   public static void order(ClusterLink own, String address, Ancestry found, ClusterLink.Attempt<Ancestry> again,
       CopyJob.Body start) throws IOException {
-    Announcement.OF_ORDER.write(own, found);
     try {
-      again.run().refuseLoop(namesOf(own), address);
-      start.run();
-    } finally {
-      Announcement.OF_ORDER.write(own, NONE);
+      Announcement.OF_ORDER.write(own, found);
+      try {
+        again.run().refuseLoop(namesOf(own), address);
+        start.run();
+      } finally {
+        Announcement.OF_ORDER.write(own, NONE);
+      }
+    } catch (IOException failure) {
+      // An interrupt may have ended either write. Until the announcement expires, replicas would be refused.
+      if (Thread.currentThread().isInterrupted())
+        ClusterLink.sendLast(own.opener(), link -> Announcement.OF_ORDER.write(link, NONE));
+      throw failure;
     }
   }
 

@@ -58,7 +58,7 @@ public final class BareFrontEnds {
   }
 
   /** Its sessions pass the commands of following to the server. */
-  public static FrontLoop before(CannedServer server, Vertx vertx, RespConfig config) {
+  public static FrontLoop forwardingTo(CannedServer server, Vertx vertx, RespConfig config) {
     List<String> names = List.of("PING", "REPLAY", "STANDBY", "RETENTION", "BEGIN", "ROLLBACK", "CONFIG",
         LoadLimits.ALLOW);
     SessionCommand passing = (_, args) -> {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class InternalLinkTest {
   private final Vertx vertx = Vertx.vertx();
-  private final FrontLoop loop = BareFrontEnds.before(new CannedServer().on("PING", "+PONG"), vertx,
+  private final FrontLoop loop = BareFrontEnds.forwardingTo(new CannedServer().on("PING", "+PONG"), vertx,
       RespConfig.defaults().withLimits(RespConfig.Limits.defaults().withConnectionsMax(1)));
 
   @AfterEach

@@ -36,7 +36,7 @@ class ReplicationServiceTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final CannedCluster cluster = new CannedCluster("cccccccc");
-  private final FrontLoop loop = BareFrontEnds.before(cluster.server, vertx, RespConfig.defaults());
+  private final FrontLoop loop = BareFrontEnds.forwardingTo(cluster.server, vertx, RespConfig.defaults());
   @AutoClose
   private final CannedServer master = new CannedServer().on("", "+OK").on("INFO", "-NOPERM no");
   @AutoClose
@@ -70,7 +70,7 @@ class ReplicationServiceTest {
   @ParameterizedTest
   @CsvSource({"true, false", "false, true"})
   @Tag("slow")
-  void aStandbySendsNoPasswordInTheClearIfTheOrderOrTheNodeAsksForTls(boolean ofNode, boolean ofOrder) {
+  void aStandbySendsNoUnencryptedPasswordIfTheOrderOrTheNodeAsksForTls(boolean ofNode, boolean ofOrder) {
     assertFails("missing.pem", () -> service(ofNode).followAsStandby(orderToFollow(master, ofOrder)));
     assertEquals(List.of(), master.heard(""));
   }
@@ -120,5 +120,18 @@ class ReplicationServiceTest {
     service.follow(orderToFollow(master, false), _ -> {});
     stop.get().await();
     assertFalse(service.isFollowing());
+  }
+
+  @Test
+  void anOrderThatIsStoppedWithdrawsItsAnnouncement() throws Exception {
+    ReplicationService service = service(false);
+    CompletableFuture<Future<?>> stop = new CompletableFuture<>();
+    master.answering("INFO replication", _ -> {
+      if (!cluster.checkpoint("ancestry-order").isEmpty() && !stop.isDone()) stop.complete(service.stop());
+      return "master_replid:" + ID;
+    });
+    service.follow(orderToFollow(master, false), _ -> {});
+    stop.get().await();
+    assertEquals("", cluster.checkpoint("ancestry-order"));
   }
 }
