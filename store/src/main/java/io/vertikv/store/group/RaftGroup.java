@@ -396,7 +396,8 @@ public final class RaftGroup implements AckTarget {
 
   /**
    * Keeps the end of the log for a provisional entry, until {@link #releaseLog} or the end of the term. False: the entry might not be committed soon, or
-   * the node might append an entry by itself, as it does to leave a joint membership or to give up a transfer, during which it has no lease.
+   * the node might append an entry by itself, as it does to leave a joint membership or to give up a transfer. The check of the lease
+   * covers the transfer, because a leader has no lease during one.
    */
   public boolean reserveLog() {
     return leaseValid() && !node.membership().isJoint()

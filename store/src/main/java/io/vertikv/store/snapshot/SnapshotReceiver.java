@@ -178,7 +178,8 @@ public final class SnapshotReceiver {
 
   void gone(IncomingSnapshot receiving) {
     long region = receiving.transfer().snapshot().region();
-    Invariant.check(byRegion.remove(region, receiving), "a snapshot of region %s has ended twice", region);
+    boolean removed = byRegion.remove(region, receiving);
+    Invariant.check(removed, "a snapshot of region %s has ended twice", region);
     budget.releaseReceive();
   }
 
