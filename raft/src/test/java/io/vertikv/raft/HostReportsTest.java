@@ -30,6 +30,7 @@ import io.vertikv.raft.message.PreVoteReply;
 import io.vertikv.raft.message.SnapshotMark;
 import io.vertikv.raft.message.TimeoutNow;
 import io.vertikv.raft.message.VoteReply;
+import io.vertikv.raft.message.WakeUp;
 import io.vertikv.raft.progress.ProgressState;
 import io.vertikv.raft.quorum.PeerSet;
 import io.vertikv.raft.ready.DropReason;
@@ -96,6 +97,9 @@ class HostReportsTest {
     bench.step(new InstallSnapshot(2, 2, SNAPSHOT));
     bench.node().resumeLeadership(2);
     assertEquals(List.of(), bench.step(new TimeoutNow(2, 2, 2)));
+    bench.pass(400);
+    assertEquals(List.of(new WakeUp(1, 2)), bench.settle().stream().distinct().toList(),
+        "at its election timeout it only looks for a leader");
     assertEquals(2, bench.node().term());
   }
 
@@ -160,8 +164,15 @@ class HostReportsTest {
     bench.lead(1);
     assertEquals(new ProposeOutcome.Dropped(DropReason.CHANGE_IN_PROGRESS),
         bench.node().proposeMembership(MembershipChange.of(new PeerChange.AddLearner(5))));
-    bench.step(new AppendAccepted(2, 2, 2, 0));
+    // Only peer 2 has to have the whole log before the group is idle.
+    bench.node().reportUnreachable(3);
+    bench.node().reportUnreachable(4);
+    assertFalse(bench.node().quiesce(), "it is joint");
+    bench.step(new AppendAccepted(2, 2, 2, bench.now()));
+    assertFalse(bench.node().quiesce(), "the end of the joint phase is not committed");
     assertEquals(Membership.of(PeerSet.of(1, 2, 4)), bench.node().membership());
+    bench.step(new AppendAccepted(2, 2, 3, bench.now()));
+    assertTrue(bench.node().quiesce());
   }
 
   private static ProgressState stateOf(Bench bench, long peer) {

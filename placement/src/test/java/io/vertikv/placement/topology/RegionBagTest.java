@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Store 2 has two peers of region 2, of which one is on its way out. */
+/** Store 2 has two peers of region 2, of which one is being removed. */
 class RegionBagTest {
   private static final RegionEpoch LATER = new RegionEpoch(1, 2);
 

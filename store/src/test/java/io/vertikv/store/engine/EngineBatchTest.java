@@ -220,7 +220,7 @@ class EngineBatchTest {
   }
 
   @Test
-  void aChangeWithAnUnknownTagOrFamilyIsNotShownAsAnother() {
+  void aChangeWithAnUnknownTagOrFamilyIsMalformed() {
     int tagAt = new EngineBatch().sizeBytes();
     for (int at : List.of(tagAt, tagAt + 1)) {
       EngineBatch batch = new EngineBatch().delete(Family.WRITE, utf8("a"));

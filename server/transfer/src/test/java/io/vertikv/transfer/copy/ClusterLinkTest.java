@@ -174,7 +174,7 @@ class ClusterLinkTest {
 
   @Test
   @Timeout(60)
-  void aLinkWaitsForTheRenewalThatAnotherThreadHasBegun() throws IOException {
+  void aLinkWaitsForTheRenewalThatAnotherThreadHasBegun() throws Exception {
     CopyRuntime runtime = node.runtime();
     AtomicLong tokens = new AtomicLong(1);
     CompletableFuture<Void> begun = new CompletableFuture<>();
@@ -185,7 +185,7 @@ class ClusterLinkTest {
     });
     token.spend(1);
     CopyJob other = new CopyJob(runtime, "other link", token::current);
-    begun.join();
+    begun.get();
     assertEquals(2, token.current());
     other.await();
     assertEquals(2, tokens.get());

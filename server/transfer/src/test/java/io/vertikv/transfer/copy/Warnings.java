@@ -19,8 +19,11 @@ public final class Warnings implements AutoCloseable {
   }
 
   public List<String> with(String part) {
-    return lines.list.stream().filter(line -> line.getLevel().equals(Level.WARN))
-        .map(ILoggingEvent::getFormattedMessage).filter(text -> text.contains(part)).toList();
+    // Other tests log meanwhile, and the appender adds under its own lock.
+    synchronized (lines) {
+      return lines.list.stream().filter(line -> line.getLevel().equals(Level.WARN))
+          .map(ILoggingEvent::getFormattedMessage).filter(text -> text.contains(part)).toList();
+    }
   }
 
   @Override

@@ -135,7 +135,7 @@ class DisturbedFollowerTest {
     following.start();
     windows.take();
     Thread order = Thread.currentThread();
-    // The heartbeat does not get to see it.
+    // Only the order reads the new record. The heartbeat is refused.
     cluster.server.answering("REPLAY " + FollowRecord.NAME,
         _ -> Thread.currentThread().equals(order) ? OF_ANOTHER_NODE : "-TRYAGAIN later");
     assertEquals("another node has taken over", following.finish());

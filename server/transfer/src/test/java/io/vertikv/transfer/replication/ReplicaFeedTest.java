@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,7 +118,7 @@ class ReplicaFeedTest {
   }
 
   @Test
-  void ofTwoConnectionsThatComeBackAtOnceOnlyTheFirstGoesOn() throws InterruptedException {
+  void ofTwoConnectionsThatComeBackAtOnceOnlyTheFirstGoesOn() throws Exception {
     CompletableFuture<Void> online = new CompletableFuture<>();
     CompletableFuture<Object> changes = new CompletableFuture<>();
     cluster.server.answering("CHANGES " + TS, _ -> {
@@ -125,7 +126,7 @@ class ReplicaFeedTest {
       return changes.join();
     });
     feed.start();
-    online.join();
+    online.get();
     String[] start = replica.await("\r\n").lines().findFirst().orElseThrow().split(" ", -1);
     PlayedReplica first = new PlayedReplica();
     List<Boolean> taken = Stream.of(first, new PlayedReplica())
@@ -148,7 +149,11 @@ class ReplicaFeedTest {
   @Test
   @Tag("slow")
   void aReplicaGetsEmptyLinesWhileItsFileTakesLong() throws InterruptedException {
-    cluster.server.on("SNAPSHOT", List.of("more", List.of()));
+    // The feed measures real time. Each page takes some, or the server would record millions of requests.
+    cluster.server.answering("SNAPSHOT", _ -> {
+      LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+      return List.of("more", List.of());
+    });
     feed.start();
     replica.await("\r\n\n");
     cluster.server.on("SNAPSHOT", EMPTY_SNAPSHOT);

@@ -48,6 +48,8 @@ class BlobRepairTest {
   private static final int MIB = 1 << 20;
   private static final int ROWS = 900;
   private static final int BYTES = 1000;
+  /** In a blob file, behind the magic number, the version, the family and the flags. */
+  private static final int HEADER_COMPRESSION_OFFSET = 13;
   private static final FamilyRange MIDDLE = new FamilyRange(Family.WRITE, RandomRows.range(ROWS / 3, 2 * ROWS / 3));
   private static final RocksConfig CONFIG = BlobConfigs
       .of(new RocksConfig(16 * MIB, 8 * MIB, 4 * MIB, 4096, 10, MIB, 2, 200));
@@ -301,7 +303,7 @@ class BlobRepairTest {
   @Test
   void aHeaderThatNamesNoCompressionConcernsAllKeys() throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(blobs.toFile(), "rw")) {
-      file.seek(13);
+      file.seek(HEADER_COMPRESSION_OFFSET);
       file.write(CompressionType.NO_COMPRESSION.getValue());
     }
 

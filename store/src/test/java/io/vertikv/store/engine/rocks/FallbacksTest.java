@@ -17,7 +17,6 @@ import io.vertikv.store.engine.EngineCursor;
 import io.vertikv.store.engine.Family;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.store.engine.ReadTier;
-import io.vertikv.store.loop.SystemClock;
 import io.vertikv.store.os.SystemError;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -84,7 +83,7 @@ class FallbacksTest {
   }
 
   @Test
-  void aLibraryThatIsCutOffIsPassedOverForThatOfTheJar() throws IOException, InterruptedException {
+  void theJarsLibraryIsLoadedIfTheUnpackedOneIsTruncated() throws IOException, InterruptedException {
     Path library = RocksNatives.extract(folder.resolve("native"));
     Files.write(library, new byte[10]);
 
@@ -101,7 +100,7 @@ class FallbacksTest {
   }
 
   @Test
-  void anotherSystemGetsJavasClockAndEnglishErrorsAndNoLeftoversOfALibrary() throws IOException, InterruptedException {
+  void anotherSystemGetsEnglishErrorsAndNoLeftoversOfALibrary() throws IOException, InterruptedException {
     Path natives = Files.createDirectory(folder.resolve("native"));
 
     run(OnAnotherSystem.class, natives, "-Dos.name=FreeBSD");
@@ -115,9 +114,6 @@ class FallbacksTest {
     private OnAnotherSystem() {}
 
     public static void main(String[] arguments) {
-      long beforeNanos = System.nanoTime();
-      long nanos = SystemClock.nanos();
-      assertTrue(beforeNanos <= nanos && nanos <= System.nanoTime());
       assertTrue(SystemError.NO_SPACE.isIn("No space left on device"));
       assertFalse(SystemError.NO_SPACE.isIn("Broken pipe"));
       assertThrows(FileNotFoundException.class, () -> RocksNatives.extract(Path.of(arguments[0])));

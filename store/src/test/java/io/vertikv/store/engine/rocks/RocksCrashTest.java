@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.vertikv.store.ChildProcess;
 import io.vertikv.store.engine.ReadTier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,11 +67,9 @@ class RocksCrashTest {
   }
 
   private void writeUntilKilled(Path library, long target) throws IOException, InterruptedException {
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path log = folder.resolve("child.log");
-    Process child = new ProcessBuilder(java.toString(), "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-        "--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path"),
-        WriterToBeKilled.class.getName(), database().toString(), library.toString())
+    Process child = ChildProcess
+        .java(folder, List.of(), WriterToBeKilled.class, database().toString(), library.toString())
         .redirectError(log.toFile()).start();
     try (BufferedReader progress = child.inputReader()) {
       String line;

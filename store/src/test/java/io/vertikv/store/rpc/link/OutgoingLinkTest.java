@@ -270,11 +270,13 @@ class OutgoingLinkTest {
   }
 
   @Test
-  void anAcceptedConnectionThatIsOverIsNotClosedAgain() {
+  void anAcceptedConnectionThatIsOverSendsNothingAndIsNotClosedAgain() {
     Connection accepted = new Connection();
     IncomingLink link = (IncomingLink) transport.accept(accepted);
+    link.answer(1, new byte[1]);
     link.closed("reset");
 
+    link.answer(2, new byte[1]);
     link.flush();
     link.end();
 

@@ -29,16 +29,18 @@ class SocketDialerTest {
     SocketDialer dialer = new SocketDialer(vertx.getOrCreateContext(),
         new SocketDialer.Clients(vertx.createNetClient(), true, Optional.of(plain)), new RpcCounters());
     CompletableFuture<String> failure = new CompletableFuture<>();
-    try (Socket deaf = new Socket()) {
-      deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    try (Socket notListening = new Socket()) {
+      notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 
-      dialer.dial(new StoreAddress(deaf.getLocalAddress().getHostAddress(), deaf.getLocalPort()), new Dialer.Attempt() {
-        @Override
-        public LinkConnection.Events opened(LinkConnection connection) { throw new AssertionError("nobody listens"); }
+      dialer.dial(new StoreAddress(notListening.getLocalAddress().getHostAddress(), notListening.getLocalPort()),
+          new Dialer.Attempt() {
+            @Override
+            public LinkConnection.Events opened(
+                LinkConnection connection) { throw new AssertionError("nobody listens"); }
 
-        @Override
-        public void failed(String reason) { failure.complete(reason); }
-      });
+            @Override
+            public void failed(String reason) { failure.complete(reason); }
+          });
 
       String reason = SocketStore.await(failure);
       assertTrue(SystemError.CONNECTION_REFUSED.isIn(reason), reason);

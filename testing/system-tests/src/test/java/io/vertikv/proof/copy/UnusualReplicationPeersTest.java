@@ -268,11 +268,14 @@ class UnusualReplicationPeersTest {
       master.replies.keySet().removeAll(List.of("ACL", "TIKV.SCAN"));
       String stop = LocalServer.ctlFollow(admin, "--stop");
       assertTrue(stop.startsWith(exit), stop);
+      // Other tests log meanwhile, and the appender adds under its own lock.
+      String warning = "master " + master.address().address() + ": its tikv-keys could not be checked";
+      synchronized (said) {
+        assertEquals(warnings,
+            said.list.stream().filter(line -> line.getFormattedMessage().startsWith(warning)).count());
+      }
     } finally {
       watch.detachAppender(said);
     }
-    assertEquals(warnings,
-        said.list.stream().filter(line -> line.getFormattedMessage().contains("tikv-keys could not be checked"))
-            .count());
   }
 }

@@ -77,6 +77,9 @@ class HistoryRangesTest {
   @Test
   void aUnionEqualsOnlyAUnionOfTheSameKeys() {
     HistoryRanges all = HistoryRanges.of(List.of(KeyRange.ALL));
+    HistoryRanges same = HistoryRanges.of(List.of(KeyRange.prefix(bytes("m")), KeyRange.ALL));
+    assertEquals(all, same);
+    assertEquals(all.hashCode(), same.hashCode());
     for (Object other : List.of(HistoryRanges.NONE, all.all())) assertNotEquals(all, other);
   }
 }

@@ -263,7 +263,7 @@ class FollowerCacheTest {
   }
 
   @Test
-  void damageThatAPreloadMeetsWhileASnapshotReplacesTheRowsIsOfNoConcern() {
+  void damageThatAPreloadMeetsWhileASnapshotReplacesTheRowsIsIgnored() {
     List<Runnable> jobs = new ArrayList<>();
     next.holdWorkers(jobs);
     next.region.preload(() -> answers++);

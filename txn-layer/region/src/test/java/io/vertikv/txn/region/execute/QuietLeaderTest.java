@@ -409,7 +409,7 @@ class QuietLeaderTest {
   }
 
   @Test
-  void aBatchThatComesToNothingSettlesOnlyItsOwnRows() {
+  void aBatchWithoutWritesSettlesOnlyItsOwnRows() {
     KeyState row = new KeyState(bytes("other"), 0);
     Batch other = new Batch(0);
     row.batch = other;
