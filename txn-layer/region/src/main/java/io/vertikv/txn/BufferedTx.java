@@ -66,6 +66,9 @@ public abstract class BufferedTx extends AbstractTx {
    */
   protected abstract void writes(byte[] key, byte[] value);
 
+  /** Told when {@link #get} finds the key among those that were written or deleted, and so does not call {@link #stored}. */
+  protected void readsOwn(byte[] key) {}
+
   /** All keys that were written, in order; a null value: deleted. */
   public final List<OverlayCursor.Entry> written() {
     List<OverlayCursor.Entry> all = written.list();
@@ -170,8 +173,9 @@ public abstract class BufferedTx extends AbstractTx {
   public final byte[] get(byte[] key) {
     spend(1);
     byte[] own = written.get(key);
-    if (own != null) return own == DELETED ? null : own;
-    return isDeleted(key) ? null : stored(key);
+    if (own == null) return isDeleted(key) ? null : stored(key);
+    readsOwn(key);
+    return own == DELETED ? null : own;
   }
 
   /** Whether it lies in a deleted range. */

@@ -1,6 +1,5 @@
 package io.vertikv.txn.coordinate;
 
-import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.engine.NotInMemory;
 import io.vertikv.txn.action.ReadUnits;
 import io.vertikv.txn.coordinate.gather.GatheredTx;
@@ -8,7 +7,6 @@ import io.vertikv.txn.coordinate.gather.GatheredUnit;
 import io.vertikv.txn.coordinate.gather.Misses;
 import io.vertikv.txn.coordinate.gather.RunFootprint;
 import io.vertikv.txn.region.role.OperationTrait;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -116,7 +114,7 @@ final class RunPhase {
     Member member = members.get(at);
     Map<GatheredUnit, byte[]> own = member.footprint.awaitedWrites;
     for (GatheredUnit unit : member.footprint.written) if (unit.awaited) own.put(unit, tx.get(unit.start));
-    for (GatheredUnit unit : unitsUsedBy(at)) {
+    for (GatheredUnit unit : member.footprint.touched) {
       Member writer = unit.awaited ? lastWriterBefore(at, unit) : null;
       byte[] before = writer == null ? null : writer.footprint.awaitedWrites.get(unit);
       if (before == null) continue;
@@ -126,18 +124,6 @@ final class RunPhase {
         return true;
     }
     return false;
-  }
-
-  /** A read of a row that an earlier member has written touches no unit, so behind a member of its own connection the named units count too. */
-  private List<GatheredUnit> unitsUsedBy(int at) {
-    Member member = members.get(at);
-    if (member == member.pipeline.first()) return member.footprint.touched;
-    List<GatheredUnit> used = new ArrayList<>(member.footprint.touched);
-    for (Bytes start : member.declared) {
-      GatheredUnit unit = tx.known().get(start);
-      if (unit != null) used.add(unit);
-    }
-    return used;
   }
 
   private Member lastWriterBefore(int at, GatheredUnit unit) {

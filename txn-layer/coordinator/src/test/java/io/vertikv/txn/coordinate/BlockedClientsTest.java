@@ -437,12 +437,13 @@ class BlockedClientsTest {
   }
 
   /** As EXISTS does, it reads only the row that the push has written. */
-  @Test
-  void aReadBehindAPushOfItsConnectionFindsThatTheBlockedClientWasServed() {
+  @ParameterizedTest
+  @CsvSource({"q, q", "q, a", "a, a"})
+  void aReadBehindAPushOfItsConnectionFindsThatTheBlockedClientWasServed(String declaredByPush, String declaredByRead) {
     TestOperation blocked = block("q", tx -> pop(tx, "q"));
     Lane lane = new Lane();
-    coordinate(lane, false, tx -> write(tx, "q", "x"), "a", "q");
-    TestOperation read = coordinate(lane, false, tx -> text(tx.get(bytes("q"))), "a", "q");
+    coordinate(lane, false, tx -> write(tx, "q", "x"), "a", declaredByPush);
+    TestOperation read = coordinate(lane, false, tx -> text(tx.get(bytes("q"))), "a", declaredByRead);
 
     assertEquals("x", resultSoon(blocked));
     assertNull(resultSoon(read));

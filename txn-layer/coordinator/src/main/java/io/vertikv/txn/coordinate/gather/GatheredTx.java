@@ -417,6 +417,9 @@ public final class GatheredTx extends BufferedTx {
   protected byte[] stored(byte[] key) { return access.stored(key); }
 
   @Override
+  protected void readsOwn(byte[] key) { if (known.hasAwaited()) access.touchIfAwaited(key); }
+
+  @Override
   protected Cursor storedIn(KeyRange range, Direction direction) {
     if (range.isEmpty()) return NOTHING;
     if (ranges != null && units.ordered().contains(range)) {

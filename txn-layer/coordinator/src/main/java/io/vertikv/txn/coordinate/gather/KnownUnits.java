@@ -38,6 +38,7 @@ public final class KnownUnits {
   private long changes;
   private boolean hasConditions;
   private boolean hasWatched;
+  private boolean hasAwaited;
   /** The units read since the last eviction, and their bytes. */
   private final List<GatheredUnit> cached = new ArrayList<>();
   private long cachedBytes;
@@ -95,7 +96,7 @@ public final class KnownUnits {
   boolean isShared() { return carried != null; }
 
   /** Null: it is not known. */
-  public GatheredUnit get(Bytes start) { return known.get(start); }
+  GatheredUnit get(Bytes start) { return known.get(start); }
 
   Collection<GatheredUnit> all() { return known.values(); }
 
@@ -167,6 +168,11 @@ public final class KnownUnits {
 
   public boolean hasConditions() { return hasConditions; }
 
+  /** False: no reading has found a unit {@linkplain GatheredUnit#awaited awaited}. */
+  boolean hasAwaited() {
+    return hasAwaited;
+  }
+
   void watch(GatheredUnit unit) {
     unit.watched = true;
     hasWatched = true;
@@ -218,6 +224,7 @@ public final class KnownUnits {
         outdate(unit);
       }
       unit.awaited = reading.isAwaited(seen);
+      hasAwaited |= unit.awaited;
       unit.guessed = false;
       unit.setValue(seen.value());
       if (!staysAbsent) unit.setVersion(seen.version().commitTs());

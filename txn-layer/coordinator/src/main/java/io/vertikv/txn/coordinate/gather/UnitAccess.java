@@ -171,6 +171,15 @@ public final class UnitAccess {
     return touched(unit);
   }
 
+  /**
+   * For a read of a key that was written, perhaps by an earlier member. The footprint must show that the run has seen what a blocked client is to take
+   * first. The write has touched the unit already, so the transaction rests on nothing more.
+   */
+  void touchIfAwaited(byte[] key) {
+    GatheredUnit unit = known.get(Bytes.of(units.startOf(key)));
+    if (unit.awaited) touched(unit);
+  }
+
   private GatheredUnit touched(GatheredUnit unit) {
     unit.touched = true;
     if (footprint != null) footprint.touch(unit);
