@@ -168,7 +168,7 @@ final class TransactionBatch {
       onLateRound(tried.unanswered(), List.of());
     });
     tried.take(units, this::progressed, failure -> {
-      rounds.end();
+      if (!rounds.end()) return;
       if (failure == null) postponeUsersOfBusyUnits();
       if (members.isEmpty()) end();
       else continueUnless(failure, next);
@@ -455,10 +455,7 @@ final class TransactionBatch {
   void finishRuns() {
     if (runsAgainAfterExpiry()) return;
     Map<Bytes, List<Participant.Request>> requests = holdAnchors();
-    boolean blind = tx.access().isBlind();
-    // A blind batch reads at its first miss, which comes before it closes any region.
-    if (blind && !tx.regions().isEmpty()) throw new IllegalStateException("a blind batch has gone through regions");
-    if (blind && !tx.access().onlyWrotePlainValues(tx)) readAndRun();
+    if (tx.access().isBlind() && !(tx.regions().isEmpty() && tx.access().onlyWrotePlainValues(tx))) readAndRun();
     else if (needsPrewrite()) prewrite(plan(requests), false);
     else new ProofPhase(this).start();
   }
