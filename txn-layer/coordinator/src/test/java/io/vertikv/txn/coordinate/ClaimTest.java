@@ -10,6 +10,7 @@ import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.VirtualRegionLoop;
 import io.vertikv.txn.route.cache.RouteCache;
+import java.time.Duration;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The claims of two coordinators of one node on one unit. */
 class ClaimTest {
+  private static final Duration RACE_TIME_MAX = Duration.ofSeconds(30);
   private static final Bytes UNIT = Bytes.utf8("a");
 
   private final VirtualRegionLoop loop = new VirtualRegionLoop();
@@ -97,6 +99,15 @@ class ClaimTest {
     assertFalse(wait.isAllowed(loop));
   }
 
+  private static void awaitBlocked(Thread racing) {
+    long sinceNanos = System.nanoTime();
+    while (racing.getState() != Thread.State.BLOCKED) {
+      assertTrue(racing.isAlive() && System.nanoTime() - sinceNanos < RACE_TIME_MAX.toNanos(),
+          "the race needs a table whose replace waits for a monitor that compute holds");
+      Thread.onSpinWait();
+    }
+  }
+
   /** The table's own lock holds the other thread between its look at the unit and its replacement. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -108,10 +119,10 @@ class ClaimTest {
     Thread racing = new Thread(takesOver ? () -> loser.takeOver(UNIT) : () -> loser.take(UNIT));
     claims.byUnit.compute(UNIT, (_, _) -> {
       racing.start();
-      while (racing.isAlive() && racing.getState() != Thread.State.BLOCKED) Thread.onSpinWait();
+      awaitBlocked(racing);
       return winner;
     });
-    racing.join();
+    assertTrue(racing.join(RACE_TIME_MAX));
 
     assertSame(winner, claims.byUnit.get(UNIT));
     assertFalse(loser.hasPredecessors() || loser.hasTakenOver());

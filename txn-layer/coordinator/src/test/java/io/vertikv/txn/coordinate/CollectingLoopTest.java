@@ -2,13 +2,9 @@ package io.vertikv.txn.coordinate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.coordinate.joint.JointCommits;
 import io.vertikv.txn.region.RegionOperation.Mode;
-import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.TestOperation;
-import io.vertikv.txn.route.cache.RouteCache;
-import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,10 +17,7 @@ class CollectingLoopTest extends BatchFixture {
   private SecondLoop collectElsewhere() {
     SecondLoop busy = new SecondLoop(loop);
     busy.busy = true;
-    Coordinator other = new Coordinator(
-        new Coordinator.Environment(busy, null, new RouteCache(), new SingleKeys(), null,
-            new ReadTimestamps(), ClusterVersion.newest()),
-        new SplittableRandom(1), 1, new TransactionCounters());
+    Coordinator other = regions.coordinatorOn(busy, units());
     regions.coordinator.claims().collector = new UnitClaims.Collector(other, loop.nanoTime() + 1_000_000_000);
     return busy;
   }
@@ -38,6 +31,8 @@ class CollectingLoopTest extends BatchFixture {
     assertEquals(1, result(alone));
     assertEquals(0, shared.runs);
     assertEquals(1, collector.waiting.size());
+    collector.goOn();
+    assertEquals(1, result(shared));
   }
 
   /** Two loops that each take the other for the collector would pass it back and forth. */

@@ -150,7 +150,7 @@ class HandoversTest implements RegionGateway {
   }
 
   @Test
-  void membersFailWhenTheirHandoverHasWaitedInVainForALeader() {
+  void membersFailWhenTheirHandoverHasFoundNoLeader() {
     List<RegionFailure> ends = new ArrayList<>();
     RegionFailure noLeader = new RegionFailure.Unavailable("no leader");
     handOver(2, ends).failed(noLeader);

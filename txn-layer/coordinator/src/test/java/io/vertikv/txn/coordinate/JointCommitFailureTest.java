@@ -27,7 +27,8 @@ class JointCommitFailureTest {
     cluster.second.goOn();
     cluster.loop.elapse(0);
 
-    assertFalse(cluster.kinds(JointCluster.SECOND).contains(cluster.kinds(JointCluster.FIRST).getFirst()));
+    assertEquals("Part", cluster.kinds(JointCluster.FIRST).getFirst());
+    assertFalse(cluster.kinds(JointCluster.SECOND).contains("Part"));
     assertEquals("OK", cluster.result(both));
     assertEquals("0+", cluster.result(cluster.submit(JointCluster.FIRST, TestOperation.get("a"))));
     assertEquals("0+", cluster.result(cluster.submit(JointCluster.SECOND, TestOperation.get("z"))));

@@ -48,6 +48,7 @@ import io.vertikv.txn.route.Handover;
 import io.vertikv.txn.route.Note;
 import io.vertikv.txn.route.cache.RouteCache;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -224,14 +225,17 @@ class PlayedRegionsTest implements RegionGateway {
     assertEquals(List.of(), ends);
   }
 
-  /** Returns the ends of two members just after their reading, which has taken three seconds, is refused. */
+  /** Returns the ends of two members just after their reading, which has taken three seconds, is refused. A further reading would succeed. */
   private List<RegionFailure> endsAfterLateRefusal(RegionFailure refusal) {
     regions(1);
     play = (step, _) -> step instanceof ReadUnits ? refusal : null;
     answerMillis = 3_000;
     List<RegionFailure> ends = new ArrayList<>();
     for (int i = 0; i < 2; i++) coordinator.run(operation(RegionOperation.Mode.WRITE, tx -> tx.get(KEY)), ends::add);
-    loop.elapse(3_100);
+    loop.elapse(2_900);
+    play = (step, _) -> read(step);
+    answerMillis = 1;
+    loop.elapse(200);
     return ends;
   }
 
@@ -247,7 +251,7 @@ class PlayedRegionsTest implements RegionGateway {
 
   @Test
   void membersThatHaveAllWaitedTryAgainAfterAFailureThatOneOfThemMayHaveCaused() {
-    assertEquals(List.of(), endsAfterLateRefusal(new RegionFailure.Defect("a defect")));
+    assertEquals(Collections.nCopies(2, null), endsAfterLateRefusal(new RegionFailure.Defect("a defect")));
   }
 
   @Test

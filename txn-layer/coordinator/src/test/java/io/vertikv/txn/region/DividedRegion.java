@@ -4,6 +4,7 @@ import static io.vertikv.txn.region.TestOperation.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.vertikv.placement.tso.TimestampRequest;
+import io.vertikv.store.loop.Loop;
 import io.vertikv.store.loop.TimeTrust;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.coordinate.Coordinator;
@@ -54,11 +55,14 @@ public final class DividedRegion {
     this.replicas = replicas;
     leader = replicas.leader();
     routes.put(List.of(leader.region.route()));
-    coordinator = new Coordinator(
-        new Coordinator.Environment(replicas.loop, new ToTheLeader(), routes, units,
+    coordinator = coordinatorOn(replicas.loop, units);
+  }
+
+  public Coordinator coordinatorOn(Loop loop, KeyUnits units) {
+    return new Coordinator(
+        new Coordinator.Environment(loop, new ToTheLeader(), routes, units,
             told -> TimestampRequest.of(replicas.clock, told), new ReadTimestamps(), ClusterVersion.newest()),
-        new SplittableRandom(1), PATIENCE_NANOS,
-        counters);
+        new SplittableRandom(1), PATIENCE_NANOS, counters);
   }
 
   /** After a split, the coordinator then has no route for the keys of the other region. */

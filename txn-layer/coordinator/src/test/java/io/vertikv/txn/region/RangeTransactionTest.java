@@ -248,7 +248,7 @@ class RangeTransactionTest {
     assertEquals(confirmed ? null : new RegionFailure.Conflict(), told.getFirst());
   }
 
-  /** Only the coordinator knows the client, whose own writes it may have asked not to hear of. */
+  /** Only the coordinator knows the client, which may have asked for no invalidations of its own writes. */
   @Test
   void aCommitInOneRegionTakesTwoPhasesIfItsClientTracksKeys() {
     OpenTransaction open = begin(put("c", "1"));
