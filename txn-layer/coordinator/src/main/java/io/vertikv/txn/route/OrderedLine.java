@@ -8,6 +8,7 @@ import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation;
 import io.vertikv.txn.region.RegionRoute;
 import io.vertikv.txn.region.role.OperationTrait;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -374,10 +375,11 @@ final class OrderedLine implements RemoteSender.Listener {
   private void turn() {
     turning = false;
     if (state != State.DRAINING || !areAllBack()) return;
+    // A line that drains sends and refuses none of its operations, whatever their clients submit meanwhile.
     for (PendingOperation each : overtaken.find()) finish(each, OVERTAKEN);
     next = line.first();
     expire();
-    // A client that hears of a failure submits its next operation at once, and the router may then make this line leave.
+    // A client whose operation fails submits its next operation at once, and the router may then make this line leave.
     if (!areAllBack()) return;
     state = State.RESTING;
     target = 0;
@@ -441,10 +443,13 @@ final class OrderedLine implements RemoteSender.Listener {
   /** Deadlines rise along the line; one that came from elsewhere may wait a little longer than it must. */
   void expire() {
     long now = loop.nanoTime();
-    for (PendingOperation each = line.first(); each != null && each.deadlineNanos - now <= 0;) {
-      PendingOperation after = each.after;
-      if (!each.flying) finish(each, new RegionFailure.Unavailable("no leader was reached in time"));
-      each = after;
+    List<PendingOperation> expired = new ArrayList<>();
+    for (PendingOperation each = line.first(); each != null && each.deadlineNanos - now <= 0; each = each.after)
+      expired.add(each);
+    for (PendingOperation each : expired) {
+      // The client of an earlier one may have resumed the line, which then has sent or refused this one.
+      if (line.contains(each) && !each.flying)
+        finish(each, new RegionFailure.Unavailable("no leader was reached in time"));
     }
   }
 

@@ -37,6 +37,8 @@ public final class PendingOperation extends ForwardingOperation implements Reque
 
   /** Rises along the line; 0: it is in none. */
   long number;
+  /** Null: it is in none. */
+  PendingQueue queue;
   PendingOperation before;
   PendingOperation after;
   boolean flying;

@@ -12,7 +12,10 @@ final class PendingQueue {
 
   int count() { return count; }
 
+  boolean contains(PendingOperation pending) { return pending.queue == this; }
+
   void add(PendingOperation pending) {
+    pending.queue = this;
     pending.before = last;
     if (last == null) first = pending;
     else last.after = pending;
@@ -21,6 +24,8 @@ final class PendingQueue {
   }
 
   void remove(PendingOperation pending) {
+    if (!contains(pending)) throw new IllegalArgumentException("the operation is not in this queue");
+    pending.queue = null;
     if (pending.before == null) first = pending.after;
     else pending.before.after = pending.after;
     if (pending.after == null) last = pending.before;

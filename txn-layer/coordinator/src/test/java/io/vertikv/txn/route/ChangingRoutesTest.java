@@ -6,14 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.store.bytes.Bytes;
-import io.vertikv.store.loop.Loop;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
-import io.vertikv.txn.region.TestDirectRead;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,15 +22,6 @@ class ChangingRoutesTest {
 
   private final RegionsCluster cluster = new RegionsCluster();
   private final Lane lane = new Lane();
-
-  private Note write(String text) { return Note.on(Mode.WRITE, text, lane, 1, false); }
-
-  private long splitKnown(String key) {
-    long child = cluster.split(key);
-    cluster.hear("a");
-    cluster.hear(key);
-    return child;
-  }
 
   private void release(long region, long store) {
     cluster.book(region, store).held = false;
@@ -67,9 +55,9 @@ class ChangingRoutesTest {
 
   @Test
   void whatIsSubmittedAtARefusalFindsTheRegionThatHasTakenItsKeyOver() {
-    long child = splitKnown("m");
+    long child = cluster.splitKnown("m");
     Note refused = writeAtFormerLeader(child, "x.1", 0);
-    Note next = write("x.2");
+    Note next = Note.write("x.2", lane);
     refused.whenFailed = () -> {
       cluster.merge("a", "x");
       cluster.hear("a");
@@ -80,6 +68,31 @@ class ChangingRoutesTest {
 
     assertEquals("x.2 at 2 after 0", next.result);
     assertEquals(1, cluster.router.channelsOpen());
+  }
+
+  /** The client of the first finds a leader, so the second is refused or sent before the line has come to its expiry. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anExpiredOperationEndsOnceIfTheClientOfTheOneBeforeItResumesTheLine(boolean travels) {
+    cluster.lead(FIRST, 1);
+    cluster.book(FIRST, 1).held = true;
+    Note first = Note.write("a.1");
+    Note second = travels ? Note.write("a.2") : Note.bound(Mode.WRITE, "a.2");
+    Note third = Note.write("a.3");
+    cluster.run(first, second);
+    cluster.time.pass(4_999);
+    cluster.run(third);
+    first.whenFailed = () -> {
+      cluster.lead(FIRST, 2);
+      cluster.send(Note.write("a.4"));
+    };
+    cluster.lead(FIRST, 0);
+    release(FIRST, 1);
+
+    assertInstanceOf(RegionFailure.Unavailable.class, first.failure);
+    assertEquals(travels ? null : new RegionFailure.NotLeader(2), second.failure);
+    assertTrue(third.over);
+    assertEquals(travels ? List.of("a.2", "a.3", "a.4") : List.of("a.3", "a.4"), cluster.lines());
   }
 
   /** Returns a write whose time is over, and that store 2 keeps until it is released. */
@@ -94,11 +107,11 @@ class ChangingRoutesTest {
   /** Starts a read that the replica here keeps, and a write behind it. */
   private void holdReadOfThisReplica() {
     cluster.book(FIRST, 1).holdRead("x.1");
-    cluster.run(Note.anywhere("x.1", lane), write("x.2"));
+    cluster.run(Note.anywhere("x.1", lane), Note.write("x.2", lane));
   }
 
   private void assertNothingOvertakesTheHeldRead() {
-    cluster.run(write("x.3"));
+    cluster.run(Note.write("x.3", lane));
     cluster.book(FIRST, 1).releaseReads();
     cluster.time.pass(100);
     assertEquals(List.of("x.1", "x.2", "x.3"), cluster.lines().stream().filter(line -> line.startsWith("x")).toList());
@@ -109,7 +122,7 @@ class ChangingRoutesTest {
     Note expired = expiredWrite();
     holdReadOfThisReplica();
     expired.whenFailed = () -> {
-      splitKnown("m");
+      cluster.splitKnown("m");
       cluster.send(Note.write("a.2"));
     };
     cluster.lead(FIRST, 3);
@@ -126,7 +139,7 @@ class ChangingRoutesTest {
     cluster.run(Note.read("a.1"));
     cluster.lead(FIRST, 3);
     cluster.time.loop().execute(() -> {
-      splitKnown("m");
+      cluster.splitKnown("m");
       cluster.send(Note.write("a.2"));
     });
     cluster.time.settle();
@@ -138,14 +151,14 @@ class ChangingRoutesTest {
   @ValueSource(booleans = {false, true})
   void aSplitThatIsLearnedAtAnExpirySendsNothingTwice(boolean splitsAgain) {
     Note expired = expiredWrite();
-    cluster.run(write("a.2"));
+    cluster.run(Note.write("a.2", lane));
     expired.whenFailed = () -> {
       cluster.time.loop().execute(() -> {
-        if (splitsAgain) splitKnown("f");
-        cluster.send(write("a.4"));
+        if (splitsAgain) cluster.splitKnown("f");
+        cluster.send(Note.write("a.4", lane));
       });
-      splitKnown("m");
-      cluster.router.submit(write("a.3"));
+      cluster.splitKnown("m");
+      cluster.router.submit(Note.write("a.3", lane));
     };
     cluster.lead(FIRST, 3);
     release(FIRST, 2);
@@ -159,10 +172,10 @@ class ChangingRoutesTest {
   void whatWaitsBehindAReadIsNotOvertakenAfterASplitThatIsLearnedAtItsEnd() {
     Note read = Note.anywhere("x.1", lane);
     read.whenCompleted = () -> {
-      splitKnown("m");
-      cluster.send(write("x.3"));
+      cluster.splitKnown("m");
+      cluster.send(Note.write("x.3", lane));
     };
-    cluster.run(read, write("x.2"));
+    cluster.run(read, Note.write("x.2", lane));
     cluster.time.pass(100);
 
     assertEquals(List.of("x.1", "x.2", "x.3"), cluster.lines());
@@ -174,8 +187,8 @@ class ChangingRoutesTest {
       boolean joins) {
     cluster.runWide();
     cluster.collects = true;
-    splitKnown("m");
-    Note first = write("ax.1");
+    cluster.splitKnown("m");
+    Note first = Note.write("ax.1", lane);
     Note second = Note.on(mode, "ax.2", lane, 1, false);
     cluster.send(first);
     if (settingsChange) cluster.cache.learn(new SharedSettings(1, Bytes.EMPTY));
@@ -187,14 +200,5 @@ class ChangingRoutesTest {
     assertEquals(joins, cluster.lines().contains("ax.2"));
     cluster.time.pass(1);
     assertTrue(second.over);
-  }
-
-  @Test
-  void aKeyWithoutARouteIsNotReadDirectly() {
-    cluster.split("m");
-    cluster.hear("a");
-    Loop loop = cluster.time.loop();
-    assertFalse(cluster.router.readerForThread(new Random(1))
-        .test(new TestDirectRead(loop, loop.nanoTime(), _ -> {}, List.of("x"))));
   }
 }

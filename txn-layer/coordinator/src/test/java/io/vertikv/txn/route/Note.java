@@ -72,6 +72,8 @@ public class Note implements RegionOperation, OutcomeCodec {
 
   public static Portable write(String text) { return new Portable(Mode.WRITE, text, null, 0, false); }
 
+  static Portable write(String text, Lane lane) { return on(Mode.WRITE, text, lane, 1, false); }
+
   public static Portable read(String text) { return new Portable(Mode.READ, text, null, 0, false); }
 
   public static Portable inLane(Mode mode, String text, Lane lane, long number) {

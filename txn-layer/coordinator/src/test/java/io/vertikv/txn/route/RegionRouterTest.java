@@ -401,21 +401,12 @@ class RegionRouterTest {
 
   private final Lane lane = new Lane();
 
-  private Note writeInLane(String text) { return Note.on(Mode.WRITE, text, lane, 1, false); }
-
-  private long splitKnown(String key) {
-    long child = cluster.split(key);
-    cluster.hear("a");
-    cluster.hear("x");
-    return child;
-  }
-
   @Test
   void oneThatIsFoundToSpanRegionsKeepsThoseBehindItWaiting() {
     cluster.runWide();
-    splitKnown("m");
+    cluster.splitKnown("m");
     cluster.book(FIRST, 2).failing = new RegionFailure.EpochNotMatch(List.of(cluster.regions.get(FIRST).route()));
-    Note[] notes = {writeInLane("a.1"), writeInLane("ax.2"), writeInLane("x.3")};
+    Note[] notes = {Note.write("a.1", lane), Note.write("ax.2", lane), Note.write("x.3", lane)};
     cluster.run(notes);
     cluster.time.pass(100);
     done(notes);
@@ -426,7 +417,7 @@ class RegionRouterTest {
   @Test
   void whatWasPlacedByOldSettingsKeepsItsOrderWhenItIsPlacedAnew() {
     cluster.runWide();
-    splitKnown("m");
+    cluster.splitKnown("m");
     cluster.regionOf("a").settings = new SharedSettings(1, Bytes.EMPTY);
     Note[] notes = Stream.of("s.1", "as.2", "a.3", "s.4", "x.5", "sx.6", "a.7")
         .map(text -> Note.settled(Mode.WRITE, text, lane, () -> cluster.cache.settings().number() == 1))
@@ -442,11 +433,11 @@ class RegionRouterTest {
 
   @Test
   void theFirstOfAConnectionKeepsNobodyWaitingWhateverWasSettledBefore() {
-    splitKnown("m");
+    cluster.splitKnown("m");
     cluster.cache.learn(new SharedSettings(1, Bytes.EMPTY));
     cluster.book(FIRST, 2).held = true;
-    Note first = writeInLane("a.1");
-    Note second = writeInLane("x.2");
+    Note first = Note.write("a.1", lane);
+    Note second = Note.write("x.2", lane);
     cluster.run(first, second);
     done(second);
     assertFalse(first.over);
@@ -456,10 +447,10 @@ class RegionRouterTest {
   void whatASplitSendsBackIsNotOvertakenByOneOverSeveralRegions() {
     cluster.runWide();
     cluster.book(FIRST, 2).held = true;
-    Note first = writeInLane("x.1");
+    Note first = Note.write("x.1", lane);
     cluster.run(first);
-    long child = splitKnown("m");
-    Note[] others = {writeInLane("ax.2"), writeInLane("x.3")};
+    long child = cluster.splitKnown("m");
+    Note[] others = {Note.write("ax.2", lane), Note.write("x.3", lane)};
     cluster.run(others);
     cluster.book(child, 2).held = true;
     cluster.book(FIRST, 2).held = false;
@@ -479,7 +470,7 @@ class RegionRouterTest {
     cluster.forgetful = true;
     cluster.silent = true;
     cluster.split("m");
-    Note[] notes = {writeInLane("x.1"), writeInLane("ax.2"), writeInLane("a.3")};
+    Note[] notes = {Note.write("x.1", lane), Note.write("ax.2", lane), Note.write("a.3", lane)};
     cluster.run(notes);
     cluster.time.pass(10);
     cluster.silent = false;
@@ -495,7 +486,7 @@ class RegionRouterTest {
     cluster.silent = true;
     cluster.split("m");
     cluster.run(write("x.0"));
-    Note[] notes = {writeInLane("xz.1"), writeInLane("a.2")};
+    Note[] notes = {Note.write("xz.1", lane), Note.write("a.2", lane)};
     cluster.run(notes);
     cluster.time.pass(10);
     cluster.silent = false;
@@ -508,7 +499,7 @@ class RegionRouterTest {
   void whatStillLiesInTheRegionDoesNotOvertakeWhatASplitHasCutInTwo() {
     cluster.runWide();
     cluster.split("m");
-    Note[] notes = {writeInLane("ax.1"), writeInLane("a.2"), writeInLane("x.3")};
+    Note[] notes = {Note.write("ax.1", lane), Note.write("a.2", lane), Note.write("x.3", lane)};
     cluster.run(notes);
     cluster.time.pass(100);
     done(notes);
@@ -520,7 +511,7 @@ class RegionRouterTest {
   void whatStillLiesInTheRegionDoesNotOvertakeWhatTheFirstSplitHasMovedAway() {
     cluster.runWide();
     cluster.split("m");
-    Note[] notes = {writeInLane("x.1"), writeInLane("a.2!"), writeInLane("x.3")};
+    Note[] notes = {Note.write("x.1", lane), Note.write("a.2!", lane), Note.write("x.3", lane)};
     cluster.run(notes);
     cluster.time.pass(100);
     done(notes);
@@ -533,7 +524,7 @@ class RegionRouterTest {
   void nothingOvertakesOneThatASplitSendsBackForKeysThatItDoesNotName(String first) {
     cluster.runWide();
     cluster.split("m");
-    Note[] notes = {writeInLane(first), writeInLane("a.2"), writeInLane("x.3")};
+    Note[] notes = {Note.write(first, lane), Note.write("a.2", lane), Note.write("x.3", lane)};
     cluster.run(notes);
     cluster.time.pass(100);
     done(notes);
@@ -544,11 +535,11 @@ class RegionRouterTest {
   @Test
   void oneThatMayNeedOtherKeysRunsBehindAllBeforeItAndBeforeAllBehindIt() {
     cluster.runWide();
-    long child = splitKnown("m");
+    long child = cluster.splitKnown("m");
     cluster.book(child, 2).held = true;
-    Note first = writeInLane("x.1");
-    Note sort = writeInLane("a.2*");
-    Note last = writeInLane("x.3");
+    Note first = Note.write("x.1", lane);
+    Note sort = Note.write("a.2*", lane);
+    Note last = Note.write("x.3", lane);
     cluster.run(first, sort, last);
     assertFalse(sort.over);
     cluster.book(FIRST, 2).failing = new RegionFailure.EpochNotMatch(List.of(cluster.regions.get(FIRST).route()));
@@ -561,8 +552,9 @@ class RegionRouterTest {
 
   @Test
   void oneThatIsRefusedKeepsNobodyWaiting() {
-    splitKnown("m");
-    Note[] notes = {writeInLane("ax.1"), writeInLane("a.2"), writeInLane("ax.3"), writeInLane("x.4")};
+    cluster.splitKnown("m");
+    Note[] notes = {Note.write("ax.1", lane), Note.write("a.2", lane), Note.write("ax.3", lane),
+        Note.write("x.4", lane)};
     cluster.run(notes);
     done(notes[1], notes[3]);
     assertInstanceOf(RegionFailure.SeveralRegions.class, notes[0].failure);
@@ -572,10 +564,10 @@ class RegionRouterTest {
   @Test
   void oneWhoseClientBreaksWhenItIsToldKeepsNobodyWaiting() {
     cluster.runWide();
-    splitKnown("m");
-    Note broken = writeInLane("ax.1");
+    cluster.splitKnown("m");
+    Note broken = Note.write("ax.1", lane);
     broken.over = true;
-    Note next = writeInLane("a.2");
+    Note next = Note.write("a.2", lane);
     cluster.send(broken, next);
     assertThrows(IllegalStateException.class, () -> cluster.time.pass(100));
     cluster.time.pass(100);
@@ -588,7 +580,7 @@ class RegionRouterTest {
     RegionsCluster nameless = new RegionsCluster(RouteConfig.defaults().withRequestIds(false));
     Note read = Note.on(Mode.READ, "a.1", lane, 1, false);
     Note other = Note.on(Mode.READ, "b.1", lane, 1, false);
-    Note write = writeInLane("a.2");
+    Note write = Note.write("a.2", lane);
     nameless.wire.dumb.add(2L);
     nameless.run(read, other, write);
     nameless.wire.dumb.remove(2L);
@@ -601,12 +593,12 @@ class RegionRouterTest {
 
   @Test
   void aRangeReadIsNotSentAgainAfterAWriteOfAnotherKey() {
-    losesReplies(Note.on(Mode.READ, "a.1~", lane, 1, false), writeInLane("b.2"));
+    losesReplies(Note.on(Mode.READ, "a.1~", lane, 1, false), Note.write("b.2", lane));
   }
 
   @Test
   void aReadIsNotSentAgainAfterARangeWrite() {
-    losesReplies(Note.on(Mode.READ, "b.1", lane, 1, false), writeInLane("a.2~"));
+    losesReplies(Note.on(Mode.READ, "b.1", lane, 1, false), Note.write("a.2~", lane));
   }
 
   /** Both run, and both replies are lost: the write must be recalled, and the read refused. */
@@ -625,7 +617,7 @@ class RegionRouterTest {
   void aReadIsNotSentAgainWhenTheWriteBehindItWasDoneMeanwhile() {
     Note read = Note.on(Mode.READ, "a.1", lane, 1, false);
     Note other = Note.on(Mode.READ, "b.1", lane, 1, false);
-    Note write = writeInLane("a.2");
+    Note write = Note.write("a.2", lane);
     cluster.wire.dumb.add(2L);
     cluster.run(read, other);
     cluster.wire.dumb.remove(2L);
@@ -644,7 +636,7 @@ class RegionRouterTest {
   void aReadIsNotSentAgainWhenALaterReadOfItsKeyWasAnswered() {
     Note read = Note.on(Mode.READ, "a.1", lane, 1, false);
     Note later = Note.on(Mode.READ, "a.2", lane, 1, false);
-    Note write = writeInLane("b.1");
+    Note write = Note.write("b.1", lane);
     cluster.wire.dumb.add(2L);
     cluster.run(read);
     cluster.wire.dumb.remove(2L);
@@ -671,7 +663,7 @@ class RegionRouterTest {
     cluster.run(read, ofOtherKey, ofOtherLane);
     cluster.wire.dumb.remove(2L);
     cluster.run(later);
-    for (int i = 0; i < more; i++) cluster.run(writeInLane("c." + i));
+    for (int i = 0; i < more; i++) cluster.run(Note.write("c." + i, lane));
     done(later);
     cluster.wire.dumb.add(2L);
     cluster.run(last);
@@ -694,22 +686,23 @@ class RegionRouterTest {
     small.split("m");
     small.hear("a");
     small.hear("x");
-    Note[] notes = {writeInLane("ax.1"), writeInLane("a.2"), writeInLane("x.3"), writeInLane("a.4")};
+    Note[] notes = {Note.write("ax.1", lane), Note.write("a.2", lane), Note.write("x.3", lane),
+        Note.write("a.4", lane)};
     small.run(notes);
     small.time.pass(10);
     done(notes[0], notes[1], notes[2]);
     assertInstanceOf(RegionFailure.Busy.class, notes[3].failure);
-    Note again = writeInLane("a.5");
+    Note again = Note.write("a.5", lane);
     small.run(again);
     done(again);
   }
 
   @Test
   void whatLiesInDifferentRegionsRunsAtTheSameTime() {
-    splitKnown("m");
+    cluster.splitKnown("m");
     cluster.book(FIRST, 2).held = true;
-    Note left = writeInLane("a.1");
-    Note right = writeInLane("x.2");
+    Note left = Note.write("a.1", lane);
+    Note right = Note.write("x.2", lane);
     cluster.run(left, right);
     done(right);
     assertFalse(left.over);

@@ -147,6 +147,15 @@ final class RegionsCluster implements Replicas, RouteSource {
     return child.region;
   }
 
+  /** As {@link #split}, and the process learns the routes of both parts. */
+  long splitKnown(String key) {
+    Notebook parent = regionOf(key);
+    long child = split(key);
+    cache.put(List.of(parent.route()));
+    hear(key);
+    return child;
+  }
+
   /** The region of the left key takes over its neighbour, which has the right key and whose replicas are destroyed. */
   void merge(String leftKey, String rightKey) {
     Notebook left = regionOf(leftKey);
