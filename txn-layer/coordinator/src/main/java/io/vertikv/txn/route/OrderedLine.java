@@ -162,6 +162,7 @@ final class OrderedLine implements RemoteSender.Listener {
     if (state != State.FLOWING) channel.rest();
   }
 
+  /** In a task of its own: what the client submits then would overtake an operation that is being placed. */
   private void refuse(PendingOperation pending, RegionFailure failure) {
     loop.execute(() -> pending.fail(failure));
   }
@@ -181,7 +182,7 @@ final class OrderedLine implements RemoteSender.Listener {
 
   private void pumpAway() {
     long answerBy = loop.nanoTime() + context.config.answerWaitNanos();
-    // An operation that fails here may empty the line, and its client may begin an attempt at another store.
+    // The replica here may refuse a read at once, and its client may then begin an attempt at another store.
     while (state == State.FLOWING && next != null && !leadsHere()) {
       RemoteSender.Window window = context.remote.windowOf(target);
       // A line that has to wait has operations under way, and goes on when one of them comes back.
@@ -202,7 +203,8 @@ final class OrderedLine implements RemoteSender.Listener {
   private void setOutAway(PendingOperation pending, RemoteSender.Window window, long answerBy) {
     RegionFailure refused = context.intake.formLate(pending);
     if (refused != null) {
-      finish(pending, refused);
+      leaveLine(pending);
+      refuse(pending, refused);
       return;
     }
     pending.setsOut(attempt);
@@ -215,7 +217,8 @@ final class OrderedLine implements RemoteSender.Listener {
   /** The operation cannot be sent to another store, and the replica here has stopped leading since the operation was queued. */
   private void stayHere(PendingOperation pending) {
     if (!pending.reads() || replica == null) {
-      finish(pending, new RegionFailure.NotLeader(target));
+      leaveLine(pending);
+      refuse(pending, new RegionFailure.NotLeader(target));
       return;
     }
     long after = pending.before == null ? 0 : pending.before.number;

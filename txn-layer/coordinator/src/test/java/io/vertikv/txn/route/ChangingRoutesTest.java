@@ -46,6 +46,7 @@ class ChangingRoutesTest {
     refused.whenFailed = () -> {
       cluster.lead(FIRST, 1);
       cluster.router.whereLed(FIRST).submit(next);
+      cluster.router.flush();
     };
     release(FIRST, 1);
 
@@ -70,23 +71,43 @@ class ChangingRoutesTest {
     assertEquals(1, cluster.router.channelsOpen());
   }
 
+  /** Their time is almost over. The replica here knows no leader, and will refuse them when it is released. */
+  private void holdUntilJustBeforeExpiry(Note... notes) {
+    cluster.lead(FIRST, 1);
+    cluster.book(FIRST, 1).held = true;
+    cluster.run(notes);
+    cluster.time.pass(4_999);
+    cluster.lead(FIRST, 0);
+  }
+
+  @Test
+  void anOperationThatResumesItsLineIsNotOvertakenByWhatIsSubmittedAtARefusal() {
+    Note expired = Note.write("a.1", lane);
+    Note refused = Note.bound(Mode.WRITE, "a.2", lane);
+    holdUntilJustBeforeExpiry(expired, refused);
+    expired.whenFailed = () -> {
+      cluster.lead(FIRST, 2);
+      cluster.send(Note.write("a.3", lane));
+    };
+    refused.whenFailed = () -> cluster.send(Note.write("a.4", lane));
+    release(FIRST, 1);
+
+    assertEquals(List.of("a.3", "a.4"), cluster.lines());
+  }
+
   /** The client of the first finds a leader, so the second is refused or sent before the line has come to its expiry. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void anExpiredOperationEndsOnceIfTheClientOfTheOneBeforeItResumesTheLine(boolean travels) {
-    cluster.lead(FIRST, 1);
-    cluster.book(FIRST, 1).held = true;
     Note first = Note.write("a.1");
     Note second = travels ? Note.write("a.2") : Note.bound(Mode.WRITE, "a.2");
     Note third = Note.write("a.3");
-    cluster.run(first, second);
-    cluster.time.pass(4_999);
+    holdUntilJustBeforeExpiry(first, second);
     cluster.run(third);
     first.whenFailed = () -> {
       cluster.lead(FIRST, 2);
       cluster.send(Note.write("a.4"));
     };
-    cluster.lead(FIRST, 0);
     release(FIRST, 1);
 
     assertInstanceOf(RegionFailure.Unavailable.class, first.failure);
