@@ -1,6 +1,8 @@
 package io.vertikv.proof.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.cluster.ClusterCommand;
 import io.vertikv.proof.sim.fault.SimNemesis;
@@ -17,6 +19,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,6 +56,25 @@ class PausedEvictionTest {
     assertEquals(merges ? 1 : held, SimUsage.led(cluster.store(DRAINED)));
   }
 
+  @Test
+  void noStoreIsOwedTheLeadersOfTheDrainedOne() {
+    drawn = new DrawnCluster(EnumSet.of(SimFeature.PLACEMENT), profile -> profile.stores == 3
+        && !profile.placement().gathersLeaders() && !profile.placement().balancesLeaders()
+        && !profile.placement().evictsLeaders() && !profile.placement().merges());
+    cluster = drawn.cluster();
+    cluster.heal();
+    drawn.repeatUntil(() -> leaders().size() == REGIONS, this::split);
+    drawn.repeatUntil(() -> cluster.usage().gatherable(cluster.store(LEADING)) == 0, () -> drain(REGIONS));
+    assertFalse(LayoutTrial.isOwedLeaders(cluster, cluster.node(LEADING)));
+
+    drawn.repeatUntil(() -> cluster.usage().gatherable(cluster.store(LEADING)) == REGIONS, () -> setDrained(false));
+    assertTrue(LayoutTrial.isOwedLeaders(cluster, cluster.node(LEADING)));
+  }
+
+  private void setDrained(boolean drained) {
+    cluster.nodes().forEach(node -> node.store().placement().propose(new ClusterCommand.DrainStore(DRAINED, drained)));
+  }
+
   private void split() {
     TreeSet<Bytes> cuts = new TreeSet<>();
     for (int i = 1; i < REGIONS; i++) cuts.add(Bytes.utf8("k" + i));
@@ -61,7 +83,7 @@ class PausedEvictionTest {
 
   /** Gives that many regions to the drained store, and the others to the leading one. */
   private void drain(int held) {
-    cluster.nodes().forEach(node -> node.store().placement().propose(new ClusterCommand.DrainStore(DRAINED, true)));
+    setDrained(true);
     for (SimReplica leader : leaders()) {
       long place = leaders().stream().filter(other -> other.region() < leader.region()).count();
       RaftGroup group = leader.group();

@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.placement.cluster.ClusterState;
+import io.vertikv.placement.cluster.StoreRecord;
 import io.vertikv.placement.report.StoreUsage;
 import io.vertikv.placement.report.Traffic;
 import java.util.OptionalInt;
@@ -29,15 +30,20 @@ public final class SimUsage {
     return cluster.ledger().all().size() - heldByPause(store.replicas().oracle().oracle().cluster(), store.id());
   }
 
+  /** Only {@code evict-leaders} moves the leaders of a drained store, so they stay while an operator has paused that scheduler. */
+  public boolean isHeldByPause(ClusterState record, long store) {
+    return !cluster.profile().placement().evictsLeaders() && record.stores().get(store) instanceof StoreRecord known
+        && known.draining();
+  }
+
   /**
-   * Only {@code evict-leaders} moves the leaders of a drained store, so they stay while an operator has paused that scheduler.
+   * The number of leaders that {@linkplain #isHeldByPause stay}.
    *
    * @param except a store whose leaders are not counted; 0: none
    */
   public long heldByPause(ClusterState record, long except) {
-    if (cluster.profile().placement().evictsLeaders()) return 0;
-    return record.stores().values().stream().filter(store -> store.draining() && store.id() != except)
-        .map(store -> cluster.node(store.id())).filter(SimNode::up).mapToLong(node -> led(node.store())).sum();
+    return record.stores().keySet().stream().filter(store -> store != except && isHeldByPause(record, store))
+        .map(cluster::node).filter(SimNode::up).mapToLong(node -> led(node.store())).sum();
   }
 
   public static long led(SimStore store) {

@@ -14,6 +14,8 @@ import io.vertikv.proof.sim.node.SimNode;
 import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimUsage;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.redis.type.SlotSpan;
+import io.vertikv.store.version.Feature;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -46,9 +48,26 @@ public final class LayoutTrial {
   }
 
   /** Whether the setting and the number of stores let one store lead all regions. */
-  static boolean mayGather(SimCluster cluster, ClusterState record) {
+  private static boolean mayGather(SimCluster cluster, ClusterState record) {
     long stores = record.stores().values().stream().filter(StoreRecord::keepsData).count();
     return cluster.profile().placement().gathersLeaders() && stores <= record.replicas();
+  }
+
+  /** Leaders are not to be gathered, and the node votes in a region whose leader leads more than balancing tolerates beside a store without leaders. */
+  public static boolean isOwedLeaders(SimCluster cluster, SimNode node) {
+    // The node itself may have no replica of the placement group.
+    ClusterState record = cluster.living().stream().filter(SimNode::leadsPlacement)
+        .map(leader -> leader.store().replicas().oracle().oracle().cluster()).findFirst().orElse(null);
+    if (record == null || !record.stores().containsKey(node.id())) return true;
+    if (record.versions().cluster() >= Feature.GATHERED_LEADERS.since() && mayGather(cluster, record))
+      return false;
+    if (record.stores().get(node.id()).draining()) return false;
+    // The regions of one slot move only together.
+    return node.store().replicas().all().stream()
+        .filter(replica -> SlotSpan.of(replica.executor().region().range()).mainSlot().isEmpty()).map(SimReplica::group)
+        .filter(group -> group.leaderStore() != 0 && group.membership().voters().contains(group.peer()))
+        .filter(group -> !cluster.usage().isHeldByPause(record, group.leaderStore()))
+        .anyMatch(group -> SimUsage.led(cluster.node(group.leaderStore()).store()) >= 2);
   }
 
   /** Throws {@code SimViolation}. */

@@ -3,17 +3,13 @@ package io.vertikv.proof.sim.service;
 import static io.vertikv.proof.sim.kernel.SimViolation.check;
 import static io.vertikv.proof.sim.profile.FaultProfile.ROUND_NANOS;
 
-import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.proof.sim.fault.Sickness;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
-import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
-import io.vertikv.redis.type.SlotSpan;
 import io.vertikv.store.health.SlowScore;
-import io.vertikv.store.version.Feature;
 import java.util.List;
 
 /** A store that is stalled, slower than the others or far from them loses its leaders and gets some back later; among equally slow stores none does. */
@@ -128,26 +124,10 @@ final class SlowStoreChecks {
     watch.until(() -> {
       check(watch.now() < endNanos, "%s rounds after its cure, store %s has the slow score %s and leads %s regions",
           ROUNDS_TO_RECOVER, relieved.id(), relieved.store().health().slowScore(), led(relieved));
-      return !isSlow(relieved) && (led(relieved) > 0 || !isOwedLeaders(relieved));
+      return !isSlow(relieved) && (led(relieved) > 0 || !LayoutTrial.isOwedLeaders(cluster, relieved));
     });
     cluster.acts(SimFeature.RECOVERY);
     cluster.trace().note(relieved.id(), led(relieved) > 0 ? "leads again" : "is no longer slow", 0, 0);
-  }
-
-  /** Leaders are not to be gathered, and it votes in a region whose leader leads more than balancing tolerates beside a store without leaders. */
-  private boolean isOwedLeaders(SimNode node) {
-    // The node itself may have no replica of the placement group.
-    ClusterState record = cluster.living().stream().filter(SimNode::leadsPlacement)
-        .map(leader -> leader.store().replicas().oracle().oracle().cluster()).findFirst().orElse(null);
-    if (record == null || !record.stores().containsKey(node.id())) return true;
-    if (record.versions().cluster() >= Feature.GATHERED_LEADERS.since() && LayoutTrial.mayGather(cluster, record))
-      return false;
-    if (record.stores().get(node.id()).draining()) return false;
-    // The regions of one slot move only together.
-    return node.store().replicas().all().stream()
-        .filter(replica -> SlotSpan.of(replica.executor().region().range()).mainSlot().isEmpty()).map(SimReplica::group)
-        .filter(group -> group.leaderStore() != 0 && group.membership().voters().contains(group.peer()))
-        .anyMatch(group -> led(cluster.node(group.leaderStore())) >= 2);
   }
 
   /** A store that hands over its regions reports the highest score, so this covers that too. */
