@@ -27,6 +27,7 @@ import io.vertikv.store.background.BackgroundShare;
 import io.vertikv.store.bytes.ByteWriter;
 import io.vertikv.store.bytes.Bytes;
 import io.vertikv.store.bytes.KeyRange;
+import io.vertikv.store.loop.Loggers;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.GroupMessage;
 import io.vertikv.store.rpc.Transport;
@@ -68,7 +69,6 @@ import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The surroundings of one node's jobs, all on the test's thread and in virtual time. A task of the loop runs at once, a
@@ -234,11 +234,7 @@ final class PlayedNode implements Loop, CopyRuntime, Transport {
 
   /** As {@link #runThread}. Returns the lines that the class has logged meanwhile, without those for debugging. */
   List<String> runThreadAndReadLog(String name, Class<?> writer) {
-    Logger logger;
-    // While another test's thread starts the logging under this lock, the factory gives substitutes.
-    synchronized (LoggerFactory.class) {
-      logger = (Logger) LoggerFactory.getLogger(writer);
-    }
+    Logger logger = (Logger) Loggers.factory().getLogger(writer.getName());
     Thread own = Thread.currentThread();
     ListAppender<ILoggingEvent> lines = new ListAppender<>() {
       @Override
