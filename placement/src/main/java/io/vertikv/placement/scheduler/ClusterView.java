@@ -111,6 +111,11 @@ public final class ClusterView {
     return !state.takesMore() && state != StoreState.DISCONNECTED;
   }
 
+  /** A store that is being removed keeps its leaders until their replicas are replaced, which may have to wait for another store. */
+  boolean leadsWhileRemoved(StoreEntry store) {
+    return state(store) == StoreState.REMOVING && leaders(store) > 0;
+  }
+
   public boolean slow(StoreEntry store) { return leaderShare.applyAsDouble(store.id()) == 0; }
 
   /** Whether balancing may give the store one more leader. One that was slow, or has just started, gets them gradually. */

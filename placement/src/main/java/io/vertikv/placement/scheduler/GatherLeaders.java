@@ -27,7 +27,8 @@ final class GatherLeaders {
     if (!view.wantsLeaders(to) || ClusterView.isCatchingUp(to)) return tally.none(NAME, Reason.NO_TARGET);
     Reason reason = Reason.BALANCED;
     for (StoreEntry from : view.stores()) {
-      if (from.id() == to.id() || view.leaders(from) == 0 || !view.wantsLeaders(from)) continue;
+      if (from.id() == to.id() || view.leaders(from) == 0) continue;
+      if (!view.wantsLeaders(from) && !view.leadsWhileRemoved(from)) continue;
       reason = Reason.NO_REGION;
       RegionEntry region = movable(from.leaders(), to, view);
       if (region != null)

@@ -44,7 +44,8 @@ public final class SlowStores implements Scheduler {
 
   @Override
   public Proposal propose(ClusterView view, SchedulerCounts tally) {
-    List<StoreEntry> serving = view.stores().stream().filter(store -> view.state(store).takesMore()).toList();
+    List<StoreEntry> serving = view.stores().stream()
+        .filter(store -> view.state(store).takesMore() || view.leadsWhileRemoved(store)).toList();
     Set<Long> found = new HashSet<>();
     for (StoreEntry store : serving) {
       if (exceedsThreshold(store, view)) found.add(store.id());
