@@ -58,10 +58,12 @@ public final class LayoutTrial {
     // The node itself may have no replica of the placement group.
     ClusterState record = cluster.living().stream().filter(SimNode::leadsPlacement)
         .map(leader -> leader.store().replicas().oracle().oracle().cluster()).findFirst().orElse(null);
-    if (record == null || !record.stores().containsKey(node.id())) return true;
+    if (record == null) return true;
+    StoreRecord own = record.stores().get(node.id());
+    if (own == null) return !cluster.programs().isRefused(node);
     if (record.versions().cluster() >= Feature.GATHERED_LEADERS.since() && mayGather(cluster, record))
       return false;
-    if (record.stores().get(node.id()).draining()) return false;
+    if (own.draining() || !own.keepsData()) return false;
     // The regions of one slot move only together.
     return node.store().replicas().all().stream()
         .filter(replica -> SlotSpan.of(replica.executor().region().range()).mainSlot().isEmpty()).map(SimReplica::group)

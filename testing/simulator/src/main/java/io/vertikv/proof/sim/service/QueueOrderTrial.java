@@ -3,6 +3,7 @@ package io.vertikv.proof.sim.service;
 import io.vertikv.proof.generate.TestCommand;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.kernel.SimViolation;
+import io.vertikv.proof.sim.node.Members;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimConnection;
 import io.vertikv.proof.sim.node.SimNode;
@@ -125,7 +126,7 @@ public final class QueueOrderTrial {
 
     Client(List<List<String>> commands) {
       this.commands = commands;
-      List<SimNode> nodes = cluster.living();
+      List<SimNode> nodes = Members.notRemoved(cluster);
       SimStore store = cluster.store(nodes.get(random.nextInt(nodes.size())).id());
       failed = store == null;
       if (failed) return;
