@@ -57,7 +57,7 @@ public final class BareFrontEnds {
     return new FrontLoop(frontEnd, DIRECT_LOOP, null, RegionFacts.one());
   }
 
-  /** Its sessions pass the commands of following to the server. */
+  /** The node's sessions pass the commands of following to the server. */
   public static FrontLoop forwardingTo(CannedServer server, Vertx vertx, RespConfig config) {
     List<String> names = List.of("PING", "REPLAY", "STANDBY", "RETENTION", "BEGIN", "ROLLBACK", "CONFIG",
         LoadLimits.ALLOW);

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** A {@link CannedServer} that stores checkpoints and a role, and no keys. It answers OK to what it does not know. */
 public final class CannedCluster implements CannedServer.Script {
-  /** Its clock stands still. */
+  /** The time of the cluster, which stands still. */
   public static final long NOW_TS = Timestamps.of(100_000, 0);
 
   public final CannedServer server = new CannedServer(this).on("CONFIG GET", List.of("", "100000000"))

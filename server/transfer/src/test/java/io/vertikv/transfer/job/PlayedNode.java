@@ -100,7 +100,7 @@ final class PlayedNode implements Loop, CopyRuntime, Transport {
   final MemoryRecords stored = new MemoryRecords();
   final JobHost host = new JobHost(this, stored, this, List::of, _ -> this.reachesWorkers, RouteCache::new);
   final JobRecords records = new JobRecords(host, this, () -> {});
-  /** It takes no store for its own, so all requests go to {@link #workers}. */
+  /** The link takes no store for its own, so all requests go to {@link #workers}. */
   final WorkLink workLink = new WorkLink(Job.Claim.NOBODY, host, null);
   Workers workers = (request, reply) -> finish(request.ranges(), reply);
   boolean reachesWorkers = true;

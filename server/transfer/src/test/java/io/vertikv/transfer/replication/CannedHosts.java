@@ -13,7 +13,7 @@ import java.util.Set;
 final class CannedHosts {
   private CannedHosts() {}
 
-  /** Its cluster is too old for the mark of a full copy. */
+  /** The cluster of that host is too old for the mark of a full copy. */
   static ReplicationService.Host of(RespLink.Opener sessions, long store, Path scratch) {
     FrontLoop loop = BareFrontEnds.idle(_ -> false, RedisReplication.NONE);
     return new ReplicationService.Host(sessions, () -> 1, () -> 0, scratch, store, Set.of(),

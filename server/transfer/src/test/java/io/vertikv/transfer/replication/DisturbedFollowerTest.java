@@ -52,7 +52,7 @@ class DisturbedFollowerTest {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile Runnable atWindow = () -> {};
   private Following following;
-  /** It is not one of those of {@link #following}, so it runs without a heartbeat. */
+  /** Not a follower of {@link #following}, so it runs without a heartbeat. */
   private MasterFollower follower;
 
   @BeforeEach

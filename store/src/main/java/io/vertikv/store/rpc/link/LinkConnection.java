@@ -37,7 +37,7 @@ public interface LinkConnection {
     /** No more bytes are at hand at this moment. */
     void receivedAll();
 
-    /** The end, reported once, and never within a call of the connection. So whoever closes it can finish that step first. */
+    /** The end, reported once, and never within a call of the connection. So a link that closes the connection can finish that step first. */
     void closed(String reason);
   }
 }

@@ -33,7 +33,7 @@ class LateRoundsTest extends BatchFixture {
     regions.coordinator.contention().lost(Stream.of(keys).map(Bytes::utf8).toList());
   }
 
-  /** Between two attempts to find the region, the batch has asked nobody for a lock. */
+  /** Between two attempts to find the region, the batch has asked no store for a lock. */
   @Test
   void aRegionThatKeepsMovingDelaysOnlyTheMembersThatLockThere() {
     contend("a", "z");
