@@ -11,6 +11,7 @@ import io.vertikv.store.os.SystemError;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,8 @@ class ForeignLocaleTest {
     public static void main(String[] arguments) throws IOException {
       String full = assertThrows(IOException.class, () -> Files.write(Path.of("/dev/full"), new byte[1])).getMessage();
       assertTrue(SystemError.NO_SPACE.isIn(full), full);
-      String ofNetty = new String(full.getBytes(System.getProperty("native.encoding")), StandardCharsets.UTF_8);
+      String ofNetty = new String(full.getBytes(Charset.forName(System.getProperty("native.encoding"))),
+          StandardCharsets.UTF_8);
       assertTrue(SystemError.NO_SPACE.isIn(ofNetty), ofNetty);
       assertFalse(SystemError.ADDRESS_IN_USE.isIn(full), full);
       InetAddress here = InetAddress.getLoopbackAddress();
