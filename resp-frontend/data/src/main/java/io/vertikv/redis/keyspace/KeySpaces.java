@@ -137,6 +137,9 @@ public final class KeySpaces {
     public byte[] record(byte[] start, byte[] name) { return at(start).record(start, name); }
 
     @Override
+    public boolean isConstant(byte[] start) { return Arrays.equals(start, DatabaseNumbers.place()); }
+
+    @Override
     public byte[] borderBetween(byte[] before, byte[] start) { return at(start).borderBetween(before, start); }
 
     @Override

@@ -41,7 +41,7 @@ public final class NodeDatabases {
   /** The last one made: concurrent operations nearly always have the same settings. */
   private volatile Settled settled;
 
-  /** @param copy of the record; SWAPDB changes it */
+  /** @param copy of the record */
   public NodeDatabases(Databases copy, Supplier<RouteCache> routes) {
     this.copy = copy;
     this.routes = routes;
@@ -110,16 +110,11 @@ public final class NodeDatabases {
     return read;
   }
 
-  /** For an operation that runs alone at the leader and may swap databases: the map that SWAPDB changes, corrected. */
+  /** For an operation that runs alone at the leader and may swap databases: the map as the data has it. */
   public Databases reloadedAt(Tx tx) {
     if (tx.region().settings().number() != 0) return of(tx.region().settings());
     if (DatabaseMap.isIn(tx.region().range())) DatabaseMap.load(tx, copy);
     return copy;
-  }
-
-  /** Corrects the copy after a swap that was not completed. */
-  public void reloadIfKnown(Tx tx) {
-    if (state.get().trust == Trust.KNOWN) DatabaseMap.load(tx, copy);
   }
 
   /**

@@ -250,14 +250,6 @@ public final class Session implements ReplicaConnection.Link {
     frontLoop.submit(new WorkOperation(null, Mode.READ, null, work, then::accept));
   }
 
-  /** The data may have another map of the databases than this node: a swap was not completed. */
-  public void reloadDatabases() {
-    look(tx -> {
-      frontEnd().databases().reloadIfKnown(tx);
-      return RespReply.OK;
-    }, reply -> {});
-  }
-
   /** No further command is taken until {@link #resume}. */
   public void holdBack(Args args) {
     pausedArgs = args;

@@ -166,6 +166,21 @@ class StandbyTest {
     }
   }
 
+  /** The refusal reads a key beside which no record of a transaction can lie, and a message makes the script hold what it has read. */
+  @Test
+  void aScriptOverSeveralRegionsMayPublishAfterARefusedWrite() throws IOException {
+    try (BackedUpNode a = new BackedUpNode();
+        BackedUpNode b = new BackedUpNode();
+        RespLink subscriber = b.server().open()) {
+      follow(b, a).expect(0);
+      subscriber.call("SUBSCRIBE", "news");
+      for (String read : List.of("", "redis.call('get','a');")) {
+        assertEquals("1",
+            b.run("EVAL " + read + "redis.pcall('set','a',1);return(redis.call('publish','news','m')) 3 a b c"));
+      }
+    }
+  }
+
   @Test
   void whatASwitchoverNeedsIsCheckedAtTheStart() throws IOException {
     try (BackedUpNode a = new BackedUpNode(Shape.BARE, Map.of());

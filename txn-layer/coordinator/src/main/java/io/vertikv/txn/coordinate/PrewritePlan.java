@@ -121,12 +121,9 @@ final class PrewritePlan {
     List<GatheredUnit> elsewhere = new ArrayList<>();
     Map<ScannedKeyspace.Region, List<GatheredUnit>> through = new LinkedHashMap<>();
     for (ScannedKeyspace.Region region : tx.regions()) through.put(region, new ArrayList<>());
-    for (GatheredUnit unit : tx.known().touched()) through.getOrDefault(tx.regionOf(unit), elsewhere).add(unit);
+    for (GatheredUnit unit : tx.known().toHold()) through.getOrDefault(tx.regionOf(unit), elsewhere).add(unit);
     through.forEach((region, units) -> {
-      // What is agreed on may rest on a key beside which no transaction can be remembered.
-      byte[] place = units.isEmpty() || tx.settled() != null
-          ? home.units().possibleIn(region.range)
-          : units.getFirst().start;
+      byte[] place = units.isEmpty() ? home.units().possibleIn(region.range) : units.getFirst().start;
       // Where no unit can be nobody writes.
       if (place != null) parts.add(new Part(record(place), units, region.closedSince, tx.clearanceOf(region.range)));
     });

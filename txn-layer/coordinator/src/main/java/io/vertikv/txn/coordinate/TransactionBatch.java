@@ -479,7 +479,7 @@ final class TransactionBatch {
   /** A member that publishes what it has read must hold its units like a writer, or a later writer's message could come first. */
   boolean needsPrewrite() {
     if (tx.wrote()) return true;
-    return !tx.following().isEmpty() && !tx.known().touched().isEmpty() && members.any(this::publishes);
+    return !tx.following().isEmpty() && !tx.known().toHold().isEmpty() && members.any(this::publishes);
   }
 
   private boolean publishes(Member member) {

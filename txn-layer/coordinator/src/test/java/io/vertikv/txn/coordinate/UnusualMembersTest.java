@@ -17,6 +17,7 @@ import io.vertikv.txn.region.DividedRegion;
 import io.vertikv.txn.region.OpenTransaction;
 import io.vertikv.txn.region.RegionFailure;
 import io.vertikv.txn.region.RegionOperation.Mode;
+import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplicas;
 import io.vertikv.txn.region.VirtualRegionLoop;
@@ -130,6 +131,18 @@ class UnusualMembersTest {
     }));
     assertEquals(List.of("task"), ran);
     assertFalse(regions.steps.contains("Prewrite"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, MANY})
+  void aWriterDoesNotHoldAConstantKeyThatIsItsOnlyOneInARegion(int keys) {
+    result(start(keys, Set.of(), tx -> {
+      assertNull(tx.get(bytes(SingleKeys.CONSTANT)));
+      TestOperation.append("b0", "+").run(tx);
+      return "OK";
+    }));
+
+    assertEquals("+", at("b0", TestOperation.get("b0")));
   }
 
   @Test

@@ -31,6 +31,11 @@ public interface KeyUnits extends UnitLayout {
     return !isLeftOutOfSettings(new KeyRange(KeyRange.ALL.start(), place));
   }
 
+  /** True for a key that only an old release has written. No transaction holds it, and no {@link #record} can lie beside it. */
+  default boolean isConstant(byte[] start) {
+    return false;
+  }
+
   /** Empty: the counters do not belong to rows, so a split leaves them with the parent. */
   default Optional<KeyCounting> counting() {
     return Optional.empty();

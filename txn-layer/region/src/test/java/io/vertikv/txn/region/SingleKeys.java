@@ -8,6 +8,8 @@ import java.util.Arrays;
 
 /** A unit is a single key, with the records of transactions behind it: {@code key | 01 | name}. */
 public record SingleKeys() implements KeyUnits {
+  /** Behind "z". */
+  public static final String CONSTANT = "~constant";
   private static final byte RECORD = 1;
 
   @Override
@@ -21,8 +23,12 @@ public record SingleKeys() implements KeyUnits {
 
   @Override
   public byte[] record(byte[] start, byte[] name) {
+    if (isConstant(start)) throw new IllegalArgumentException("no place for a record");
     return new ByteWriter().raw(start).u8(RECORD).raw(name).toByteArray();
   }
+
+  @Override
+  public boolean isConstant(byte[] start) { return Arrays.equals(start, TestOperation.bytes(CONSTANT)); }
 
   @Override
   public KeyRange walkable() { return KeyRange.ALL; }

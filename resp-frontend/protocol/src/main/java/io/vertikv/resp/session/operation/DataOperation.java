@@ -287,7 +287,6 @@ public final class DataOperation extends DataReply implements PostponedReads.Rea
     }
     if (failure instanceof RegionFailure.TooLarge && streams()) return;
     RespReply reply = RespReply.error(Errors.text(failure));
-    if (mode() == Mode.EXCLUSIVE) session.reloadDatabases();
     run.countFailure(session, reply);
     if (audit != null) audit.ended(route, run.args(), reply);
     answer(reply);

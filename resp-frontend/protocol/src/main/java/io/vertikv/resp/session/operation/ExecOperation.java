@@ -260,7 +260,6 @@ public final class ExecOperation extends DataReply {
   @Override
   public void failed(RegionFailure failure) {
     RespReply reply = RespReply.error(Errors.text(failure));
-    if (mode() == Mode.EXCLUSIVE) session.reloadDatabases();
     if (audit != null) for (Queued each : onData) audit.ended(each.route(), each.args(), reply);
     session.frontLoop().statistics().error(((RespReply.Failure) reply).text());
     end(reply);

@@ -335,6 +335,13 @@ public final class KnownUnits {
     return touched;
   }
 
+  /** The touched units that a prewrite has to check and hold. */
+  public List<GatheredUnit> toHold() {
+    List<GatheredUnit> held = touched();
+    held.removeIf(unit -> !unit.written && units.isConstant(unit.start));
+    return held;
+  }
+
   /** After the last run, for a unit that was read: the prewrite keeps even readers from it. */
   public void holdAlone(Bytes start) {
     GatheredUnit unit = known.get(start);
