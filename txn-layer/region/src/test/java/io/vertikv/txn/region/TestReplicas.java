@@ -77,7 +77,11 @@ public final class TestReplicas {
 
   /** Only the first store. */
   public static TestReplicas single(Path folder) throws IOException {
-    return new TestReplicas(folder, RegionConfig.defaults(), WriteBehind.NONE, 1, ClusterVersion.newest());
+    return single(folder, RegionConfig.defaults());
+  }
+
+  public static TestReplicas single(Path folder, RegionConfig config) throws IOException {
+    return new TestReplicas(folder, config, WriteBehind.NONE, 1, ClusterVersion.newest());
   }
 
   private TestReplicas(Path folder, RegionConfig config, WriteBehind behind, int count, ClusterVersion version)

@@ -3,7 +3,7 @@ package io.vertikv.txn.region.batch;
 import io.vertikv.txn.WriteSize;
 import io.vertikv.txn.region.RegionFailure;
 
-/** What the writes of one entry may take. A larger entry would end the node, because its log accepts no write after one that has failed. */
+/** What the writes of one entry may take. A larger entry costs the region its leader. */
 public final class EntryLimit {
   /** Short keys and values take so many times more memory than bytes in the entry. */
   private static final int MEMORY_OF_ENTRY = 2;

@@ -276,6 +276,10 @@ public final class BatchQueue {
     Bytes payload = encodeHeld(clockMillis);
     EntryBytes entry = new EntryBytes(
         held.committedRecords.isEmpty() ? payload : CopyingEntry.of(payload, held.committedRecords));
+    if (entry.sizeBytes() > config.entryBytesMax()) {
+      refuseHeld(entry.sizeBytes());
+      return false;
+    }
     return switch (held.partPrefix == null ? group.propose(entry) : group.proposeReserved(entry)) {
       case ProposeOutcome.Proposed proposed -> proposed(proposed.index(), payload);
       case ProposeOutcome.NotLeader elsewhere -> false;
@@ -284,6 +288,19 @@ public final class BatchQueue {
         yield true;
       }
     };
+  }
+
+  /**
+   * The checks of single operations rest on estimates, and the log would end the node for this entry. A large write ends its batch, so the last writer is
+   * the cause. Only the end of the reign takes an ended batch out of the rows in memory, and the other operations then run again (R3).
+   */
+  private void refuseHeld(int entryBytes) {
+    LOG.error("region {} refuses a batch of {} bytes, and its leader resigns", bounds.region().id(), entryBytes);
+    int last = held.gated.size() - 1;
+    while (last >= 0 && held.gated.get(last).mode() == RegionOperation.Mode.READ) last--;
+    if (last >= 0)
+      outcomes.failed(held.gated.remove(last), new RegionFailure.TooLarge(entryBytes, config.entryBytesMax()));
+    group.resign();
   }
 
   private Bytes encodeHeld(long clockMillis) {

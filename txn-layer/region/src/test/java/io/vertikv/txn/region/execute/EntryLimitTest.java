@@ -103,6 +103,36 @@ class EntryLimitTest {
     assertTrue(largest > 0.99 * ENTRY_BYTES_MAX, largest + " bytes");
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"WRITE", "EXCLUSIVE"})
+  void aBatchThatOutgrowsItsEstimateIsRefusedAndTheRegionGoesOn(Mode mode) {
+    assertTooLarge(run(underestimated(mode)));
+
+    leader = replicas.leader();
+    assertEquals("+", run(TestOperation.append("a", "+")).result);
+  }
+
+  @Test
+  void theOtherWritersOfARefusedBatchMayRunAgain() {
+    leader.run(put("a", "0"), put("b", "0"));
+    TestOperation small = put("b", "1");
+    TestOperation large = underestimated(Mode.WRITE);
+
+    leader.run(small, large);
+
+    assertTooLarge(large);
+    assertInstanceOf(RegionFailure.NotLeader.class, small.failure);
+    leader = replicas.leader();
+    assertEquals("0", run(get("b")).result);
+  }
+
+  @Test
+  void theOnlyVoterLeadsAgainAfterARefusedBatch(@TempDir Path alone) throws IOException {
+    replicas = TestReplicas.single(alone, CONFIG);
+    leader = replicas.leader();
+    aBatchThatOutgrowsItsEstimateIsRefusedAndTheRegionGoesOn(Mode.WRITE);
+  }
+
   @Test
   void theRangeOfATableEntryCounts() {
     assertTooLarge(run(operation(Mode.EXCLUSIVE, null, tx -> {
@@ -187,6 +217,14 @@ class EntryLimitTest {
   private static void assertTooLarge(TestOperation operation) {
     RegionFailure.TooLarge failure = assertInstanceOf(RegionFailure.TooLarge.class, operation.failure);
     assertTrue(failure.bytes() > failure.bytesMax(), failure::toString);
+  }
+
+  /** No estimate includes the counters. */
+  private static TestOperation underestimated(Mode mode) {
+    return operation(mode, null, tx -> {
+      tx.put(bytes("a"), new byte[ENTRY_BYTES_MAX - 1_000]);
+      for (int counter = 0; counter < 200; counter++) tx.count(counter, 1);
+    });
   }
 
   private static void moveReminder(Tx tx, int times) {
