@@ -149,7 +149,9 @@ public final class FrontLoop {
       return null;
     }
     statistics.connections++;
-    if (!frontEnd.clients().admit(frontEnd.config().limits().connectionsMax())) {
+    // Clients must not shut out the node's own follower, standby and jobs.
+    int connectionsMax = connection.isInternal() ? Integer.MAX_VALUE : frontEnd.config().limits().connectionsMax();
+    if (!frontEnd.clients().admit(connectionsMax)) {
       closeLog.closed(connection.peerAddress(), CloseReason.TOO_MANY_CLIENTS);
       connection.send(Session.encoded(connection, RespReply.error(Errors.TOO_MANY_CLIENTS.text())));
       connection.flush();

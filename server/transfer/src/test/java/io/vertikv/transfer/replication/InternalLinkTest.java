@@ -1,11 +1,11 @@
 package io.vertikv.transfer.replication;
 
-import static io.vertikv.transfer.copy.CannedServer.assertFails;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.vertikv.resp.node.RespConfig;
 import io.vertikv.resp.session.FrontLoop;
+import io.vertikv.resp.session.Session;
 import io.vertikv.transfer.copy.BareFrontEnds;
 import io.vertikv.transfer.copy.CannedServer;
 import io.vertikv.transfer.copy.ReplyParts;
@@ -13,6 +13,7 @@ import io.vertikv.transfer.copy.RespLink;
 import io.vertx.core.Vertx;
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,10 +29,17 @@ class InternalLinkTest {
   void stopLoops() { vertx.close().await(); }
 
   @Test
-  void aRefusedSessionHearsWhyAndThenOnlyItsEnd() throws IOException {
-    try (RespLink _ = InternalLink.open(loop); RespLink refused = InternalLink.open(loop)) {
-      assertFails("max number of clients", () -> refused.call("PING"));
-      for (int i = 0; i < 2; i++) assertThrows(EOFException.class, () -> refused.call("PING"));
+  void aFullNodeAdmitsItsOwnSessions() throws IOException {
+    try (RespLink _ = InternalLink.open(loop); RespLink second = InternalLink.open(loop)) {
+      assertEquals("PONG", ReplyParts.text(second.call("PING")));
+    }
+  }
+
+  @Test
+  void aClosedSessionHearsOnlyItsEnd() throws IOException {
+    try (RespLink link = InternalLink.open(loop)) {
+      loop.loop().execute(() -> List.copyOf(loop.sessions()).forEach(Session::close));
+      for (int i = 0; i < 2; i++) assertThrows(EOFException.class, () -> link.call("PING"));
     }
   }
 
