@@ -66,6 +66,9 @@ public abstract class BufferedTx extends AbstractTx {
    */
   protected abstract void writes(byte[] key, byte[] value);
 
+  /** Told before a reminder is moved. @param newDueMillis 0: it is removed */
+  protected void reminds(byte[] key, long newDueMillis) {}
+
   /** Told when {@link #get} finds the key among those that were written or deleted, and so does not call {@link #stored}. */
   protected void readsOwn(byte[] key) {}
 
@@ -276,7 +279,8 @@ public abstract class BufferedTx extends AbstractTx {
   }
 
   @Override
-  public void remind(byte[] key, long oldDueMillis, long newDueMillis) {
+  public final void remind(byte[] key, long oldDueMillis, long newDueMillis) {
+    reminds(key, newDueMillis);
     reminders.add(new Reminder(key, oldDueMillis, newDueMillis));
     undo.add(reminders::removeLast);
   }

@@ -99,10 +99,7 @@ final class ShareTx extends BufferedTx {
   }
 
   @Override
-  public void remind(byte[] key, long oldDueMillis, long newDueMillis) {
-    account(key.length);
-    super.remind(key, oldDueMillis, newDueMillis);
-  }
+  protected void reminds(byte[] key, long newDueMillis) { account(key.length); }
 
   @Override
   public void keep(long more) {

@@ -238,10 +238,9 @@ public final class GatheredTx extends BufferedTx {
   public void reliesOnTtl(byte[] unit, long aliveUntilMillis) { access.reliesOnTtl(unit, aliveUntilMillis); }
 
   @Override
-  public void remind(byte[] key, long oldDueMillis, long newDueMillis) {
+  protected void reminds(byte[] key, long newDueMillis) {
     writtenBytes += key.length;
     if (hasTime()) place.worker().memory().write(EntryLimit.heapBytesOfReminder(key));
-    super.remind(key, oldDueMillis, newDueMillis);
     GatheredUnit unit = newDueMillis == 0 ? null : known.get(Bytes.of(units.startOf(key)));
     if (unit == null || unit.ownTtlMillis <= newDueMillis) return;
     long before = unit.ownTtlMillis;

@@ -171,10 +171,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   }
 
   @Override
-  public void remind(byte[] key, long oldDueMillis, long newDueMillis) {
-    memory.write(EntryLimit.heapBytesOfReminder(key));
-    super.remind(key, oldDueMillis, newDueMillis);
-  }
+  protected void reminds(byte[] key, long newDueMillis) { memory.write(EntryLimit.heapBytesOfReminder(key)); }
 
   @Override
   public void keep(long bytes) { memory.keep(bytes); }
