@@ -106,7 +106,7 @@ class OverdueWritersTest extends BatchFixture {
     assertEquals("2/1", result(needs));
   }
 
-  /** Its prewrite would be refused, and with it those of all other members. */
+  /** A region would refuse the prewrite of the overdue writer, which all other members share. */
   @Test
   void anOverdueMemberOfAnotherNodeGoesBackIfItsAnchorsRegionHasBegunToRefuseHandovers() {
     RegionLeader view = new RegionLeader();

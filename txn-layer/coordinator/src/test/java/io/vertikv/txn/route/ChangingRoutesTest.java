@@ -71,7 +71,7 @@ class ChangingRoutesTest {
     assertEquals(1, cluster.router.channelsOpen());
   }
 
-  /** Their time is almost over. The replica here knows no leader, and will refuse them when it is released. */
+  /** The operations have little time left. The local replica knows no leader, and will refuse them when it is released. */
   private void holdUntilJustBeforeExpiry(Note... notes) {
     cluster.lead(FIRST, 1);
     cluster.book(FIRST, 1).held = true;

@@ -13,8 +13,8 @@ import java.util.List;
 final class NoOpRequests {
   /** So many are worth a log entry of their own. */
   private static final int COUNT_MAX = 1 << 10;
-  /** Their outcomes join an entry after its size was checked, so they must fit into what is kept for its head. */
-  private static final int OUTCOME_BYTES_MAX = 32 << 10;
+  /** The outcomes join an entry after its size was checked, so they must fit into what is kept for its head. */
+  private static final int WAITING_BYTES_MAX = 32 << 10;
 
   /** @param outcome null: it was answered, and nobody remembers how */
   private record Idle(RequestId request, byte[] outcome) {}
@@ -41,7 +41,7 @@ final class NoOpRequests {
     return refusals;
   }
 
-  boolean isFull() { return all.size() >= COUNT_MAX || outcomeBytes >= OUTCOME_BYTES_MAX; }
+  boolean isFull() { return all.size() >= COUNT_MAX || outcomeBytes >= WAITING_BYTES_MAX; }
 
   /** The open batch tells of them. */
   void tell(RequestMemory requests, BatchQueue batches) {

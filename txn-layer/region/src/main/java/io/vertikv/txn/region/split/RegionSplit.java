@@ -48,7 +48,7 @@ public record RegionSplit(RegionEpoch epoch, List<Child> children) {
     }
   }
 
-  /** They go into one log entry. */
+  /** The first keys of all children go into one log entry. */
   private static final int STARTS_BYTES_MAX = 48 << 20;
 
   public RegionSplit {
