@@ -25,6 +25,8 @@ public record StoreUsage(int loopsPermille, int workersPermille, int cachePermil
 
   /** Whether the change is worth a report ahead of time. */
   public boolean differsFrom(StoreUsage reported) {
+    // A few misses of large rows spread the leaders, so their end counts although the change is small.
+    if (misses.equals(Traffic.NONE) && !reported.misses.equals(Traffic.NONE)) return true;
     long fewerMisses = Math.min(misses.queries(), reported.misses.queries());
     return differs(loopsPermille, reported.loopsPermille) || differs(workersPermille, reported.workersPermille)
         || Math.abs(misses.queries() - reported.misses.queries()) >= Math.max(REPORTED_MISSES_MIN, fewerMisses);

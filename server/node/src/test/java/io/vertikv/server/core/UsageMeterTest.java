@@ -1,7 +1,9 @@
 package io.vertikv.server.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.placement.report.StoreUsage;
 import io.vertikv.placement.report.Traffic;
@@ -45,6 +47,15 @@ class UsageMeterTest {
       }
       assertEquals(meter.usage(), reported, "at a load of " + load + " permille");
     }
+  }
+
+  @Test
+  void theEndOfAFewLargeMissesIsWorthAReport() {
+    StoreUsage missing = new StoreUsage(0, 0, 0, new Traffic(12, 1 << 20));
+
+    assertTrue(StoreUsage.NONE.differsFrom(missing));
+    assertFalse(missing.differsFrom(missing));
+    assertFalse(StoreUsage.NONE.differsFrom(StoreUsage.NONE));
   }
 
   @Test

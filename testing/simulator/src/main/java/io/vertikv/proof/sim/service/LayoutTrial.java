@@ -30,6 +30,8 @@ public final class LayoutTrial {
   private static final int ROUNDS_TO_CHANGE = 500;
   /** Longer than the drawn waits and the pause before a gathering together. */
   private static final int ROUNDS_TO_STAY = 15;
+  /** A store reports the end of its load in one round, and placement acts on it in the next. */
+  private static final int ROUNDS_TO_REPORT = 2;
   /** Between the limits for gathering and for spreading. */
   private static final int MIDDLING_PERMILLE = 600;
 
@@ -76,6 +78,7 @@ public final class LayoutTrial {
   public void run() {
     cluster.nodes().forEach(SimNode::endLingeringFaults);
     cluster.usage().fix(0);
+    for (int i = 0; i < ROUNDS_TO_REPORT; i++) passRound();
     await("the record lacks a store, or has another number of replicas", () -> placement()
         .map(PlacementQueries::record).filter(record -> record.replicas() == ReplicaCount.REPLICAS
             && cluster.nodes().stream().allMatch(node -> record.stores().containsKey(node.id())
