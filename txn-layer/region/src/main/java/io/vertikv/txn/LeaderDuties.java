@@ -60,10 +60,14 @@ public interface LeaderDuties {
   /** The commit timestamp of a locked key whose value has been evicted, without loading it; 0 for any other key. Only on the loop. */
   long evictedVersion(byte[] key);
 
-  /** Ends the operation as too large, unless a later one may write so much. A commit cannot be refused, so its prewrite asks. */
-  void requireFit(WriteSize commit);
+  /**
+   * Ends the operation as too large, unless a later one may write so much. A commit cannot be refused, so its prewrite asks.
+   *
+   * @param cleared the ranges that the commit deletes; it writes their records of ended transactions again
+   */
+  void requireFit(WriteSize commit, List<KeyRange> cleared);
 
-  /** A hint before the operation writes the values of this prepared record, which all replicas have already. */
+  /** Before the operation writes the values of this prepared record, which all replicas have already. No estimate of its size may then refuse it. */
   void commitsRecord(byte[] key, int largestValueBytes);
 
   /** Later writes of the operation became visible at this timestamp, which precedes that of its batch; 0: with its batch. */

@@ -650,7 +650,7 @@ public class MapTx implements Tx, Execution, RegionAccess, LeaderDuties {
   public void writeAsOf(long commitTs) {}
 
   @Override
-  public void requireFit(WriteSize commit) {}
+  public void requireFit(WriteSize commit, List<KeyRange> cleared) {}
 
   @Override
   public void commitsRecord(byte[] key, int largestValueBytes) {}

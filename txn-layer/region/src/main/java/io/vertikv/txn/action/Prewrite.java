@@ -404,7 +404,7 @@ public final class Prewrite extends Action {
       refuse(tx, region, Verdict.MUST_READ);
       return;
     }
-    LeaderDuties.of(tx).requireFit(complete.sizeOfCommit(key));
+    LeaderDuties.of(tx).requireFit(complete.sizeOfCommit(key), complete.effects().clearance().ranges());
     verdict = Verdict.PREPARED;
     List<KeyRange> ranges = open == null ? List.of() : open.ranges().stream().map(WatchedRange::range).toList();
     complete.restingOn(ranges).put(tx, key, null);

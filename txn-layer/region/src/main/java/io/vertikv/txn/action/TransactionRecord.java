@@ -83,6 +83,8 @@ public record TransactionRecord(State state, byte[] primary, List<byte[]> others
   private static final int WITHOUT_ALL = 2;
   private static final int WITHOUT_COMMIT_TS = 1;
   private static final byte[] ITSELF = new byte[0];
+  /** Of the encoded record of a transaction that has ended in all regions. */
+  public static final int ENDED_BYTES_MAX = ended(0).encode().length;
 
   /** What a prewrite leaves; see the record for the parts. */
   public static TransactionRecord prepared(byte[] primary, List<byte[]> others, List<Held> held, Effects effects) {

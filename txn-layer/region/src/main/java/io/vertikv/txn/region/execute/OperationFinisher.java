@@ -79,8 +79,9 @@ final class OperationFinisher {
   }
 
   private boolean fitsOpenBatch(long writtenBytes) {
+    if (writtenBytes == 0 || batches.openBytes() == 0) return true;
     long roomBytes = limit.loggedBytesMax() - batches.openBytes();
-    return writtenBytes == 0 || writtenBytes <= roomBytes || tx.undo().loggedBytes() <= roomBytes;
+    return writtenBytes <= roomBytes || tx.undo().loggedBytes() <= roomBytes;
   }
 
   private void refuse(RegionOperation operation, RegionFailure why) {
@@ -96,13 +97,20 @@ final class OperationFinisher {
 
   /** Null: the writes may be proposed. */
   private RegionFailure refusalOf(RegionOperation operation, long writtenBytes) {
+    // A commit needs only to fit into its real entry. An earlier release may have prepared it without an estimate.
+    RegionFailure tooLarge = tx.duties().commits() ? null : refusalOfSize(operation, writtenBytes);
+    if (tooLarge != null) return tooLarge;
+    return group.diskFull() ? new RegionFailure.DiskFull("no space left on device") : null;
+  }
+
+  private RegionFailure refusalOfSize(RegionOperation operation, long writtenBytes) {
     long bytesMax = limit.loggedBytesMax();
-    // A commit must never be refused, although another node with more memory may have prepared it.
+    // A step of a transaction may come from a node with more memory.
     if (operation.is(OperationTrait.OF_CLIENT)) bytesMax = Math.min(bytesMax, memory.writeBytesMax());
     if (writtenBytes > limit.memoryBytesMax()) return new RegionFailure.TooLarge(writtenBytes, limit.memoryBytesMax());
     if (writtenBytes > bytesMax && tx.undo().loggedBytes() > bytesMax)
       return new RegionFailure.TooLarge(tx.undo().loggedBytes(), bytesMax);
-    return group.diskFull() ? new RegionFailure.DiskFull("no space left on device") : null;
+    return null;
   }
 
   /** Keeps the operation's writes in the open batch, without a check of their size. */

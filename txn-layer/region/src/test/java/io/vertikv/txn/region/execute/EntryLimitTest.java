@@ -15,12 +15,14 @@ import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.BufferedTx.Reminder;
 import io.vertikv.txn.Cursor;
 import io.vertikv.txn.Participant.Held;
+import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
 import io.vertikv.txn.action.Action;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.action.Effects;
 import io.vertikv.txn.action.Prewrite;
+import io.vertikv.txn.action.RegionWideChange;
 import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.region.Lane;
 import io.vertikv.txn.region.RegionConfig;
@@ -31,6 +33,7 @@ import io.vertikv.txn.region.SingleKeys;
 import io.vertikv.txn.region.TestOperation;
 import io.vertikv.txn.region.TestReplica;
 import io.vertikv.txn.region.TestReplicas;
+import io.vertikv.txn.region.batch.EntryLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -183,13 +186,66 @@ class EntryLimitTest {
             0))) > 0);
   }
 
+  @Test
+  void theLargestFlushThatIsPreparedCommitsWithTheEndedRecordsThatItKeeps() {
+    for (int i = 0; i < 100; i++) run(operationOf(new Decision(Decision.Intent.CHECK, newRecordKey(KEY))));
+    RegionWideChange flush = new RegionWideChange(List.of(KeyRange.prefix(bytes("k"))), List.of(), SharedSettings.NONE);
+
+    int largest = largest(length -> prepareAndCommit(new Effects(writeOf(length), List.of(), List.of(), 0, flush)));
+
+    assertTrue(largest > 0.7 * ENTRY_BYTES_MAX, largest + " bytes");
+  }
+
+  /** A reminder takes one byte more in the commit than in the record, so this commit needs a part of the room for the entry's head. */
+  @Test
+  void theLargestRecordOfAnEarlierReleaseCommits() {
+    List<Reminder> reminders = Collections.nCopies(200, new Reminder(bytes("k"), 0, DUE_MILLIS));
+
+    assertTrue(largest(length -> storeAndCommit(new Effects(writeOf(length), reminders, List.of(), 0))) > 0);
+
+    assertTrue(leader.logged(leader.group.id(), 0).stream()
+        .anyMatch(entry -> entry.payload().sizeBytes() > new EntryLimit(ENTRY_BYTES_MAX).loggedBytesMax()));
+  }
+
+  @Test
+  void aRecordOfAnEarlierReleaseCommitsHoweverMuchMemoryItsRowsTake() {
+    List<Effects.Write> rows = IntStream.range(0, 4_000)
+        .mapToObj(row -> new Effects.Write(bytes("k" + row), new byte[1])).toList();
+
+    assertNull(storeAndCommit(new Effects(rows, List.of(), List.of(), 0)).failure);
+  }
+
+  private static List<Effects.Write> writeOf(int valueBytes) {
+    return List.of(new Effects.Write(bytes("b"), new byte[valueBytes]));
+  }
+
+  private byte[] newRecordKey(byte[] unit) {
+    return new SingleKeys().record(unit, new TransactionId(replicas.loop.wallMillis(), ++transactions).toByteArray());
+  }
+
+  private static TransactionRecord recordOf(Effects effects) {
+    return TransactionRecord.prepared(new byte[0], List.of(bytes("elsewhere")), List.of(new Held(bytes("a"), true)),
+        effects);
+  }
+
+  /** Prepares as release 1.1.0 does, without a check of the commit's size. The commit follows another write. Returns the record's write. */
+  private TestOperation storeAndCommit(Effects effects) {
+    byte[] key = newRecordKey(bytes("a"));
+    TestOperation stored = run(operation(Mode.WRITE, null, tx -> {
+      tx.put(key, recordOf(effects).encode());
+      tx.remind(key, 0, TransactionRecord.State.PREPARED.dueMillis());
+    }));
+    if (stored.failure != null) return stored;
+    TestOperation commit = operationOf(new Decision(Decision.Intent.COMMIT, key));
+    leader.run(put("c", "v".repeat(1_000)), commit);
+    assertNull(commit.failure);
+    return stored;
+  }
+
   /** Returns the prewrite. */
   private TestOperation prepareAndCommit(Effects effects) {
-    TransactionId id = new TransactionId(replicas.loop.wallMillis(), ++transactions);
-    byte[] key = new SingleKeys().record(bytes("a"), id.toByteArray());
-    Prewrite prewrite = new Prewrite(id, key,
-        TransactionRecord.prepared(new byte[0], List.of(bytes("elsewhere")), List.of(new Held(bytes("a"), true)),
-            effects),
+    byte[] key = newRecordKey(bytes("a"));
+    Prewrite prewrite = new Prewrite(TransactionRecord.idOf(key), key, recordOf(effects),
         List.of(new Prewrite.Expected(false, 0)));
     TestOperation prepared = run(operationOf(prewrite));
     if (prepared.failure != null) return prepared;

@@ -386,7 +386,7 @@ public final class DetachedTx extends BufferedTx implements LeaderDuties {
   public void writeAsOf(long commitTs) { throw onlyOnLoop(); }
 
   @Override
-  public void requireFit(WriteSize commit) { throw onlyOnLoop(); }
+  public void requireFit(WriteSize commit, List<KeyRange> cleared) { throw onlyOnLoop(); }
 
   @Override
   public void commitsRecord(byte[] key, int largestValueBytes) { throw onlyOnLoop(); }

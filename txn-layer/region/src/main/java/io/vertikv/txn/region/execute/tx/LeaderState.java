@@ -22,7 +22,9 @@ import io.vertikv.txn.region.lock.LockTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What a leader keeps of its region beside the rows, unapplied batches included: counters, reminders, deleted ranges, settings, leases and the safe point.
@@ -140,12 +142,18 @@ public final class LeaderState {
     return DueCursor.of(bounds.region(), engine, fromMillis, fromKey, untilMillis, ReadTier.MEMORY);
   }
 
+  /** The keys of the records of ended transactions. Some may have been dropped lately. */
+  Set<byte[]> endedIn(KeyRange range) {
+    Set<byte[]> records = new TreeSet<>(Arrays::compareUnsigned);
+    for (KeyState record : unappliedEnded) if (range.contains(record.key)) records.add(record.key);
+    records.addAll(ended.in(range));
+    return records;
+  }
+
   /** @param here lies within the region */
   void deleteRange(KeyRange here) {
     Map<byte[], byte[]> kept = new TreeMap<>(Arrays::compareUnsigned);
-    for (KeyState record : unappliedEnded)
-      if (here.contains(record.key)) kept.put(record.key, rows.get(record.key, false));
-    for (byte[] record : ended.in(here)) kept.put(record, rows.get(record, false));
+    for (byte[] record : endedIn(here)) kept.put(record, rows.get(record, false));
     dropRange(here);
     kept.forEach((record, value) -> {
       if (value != null) rows.write(record, value);

@@ -11,6 +11,7 @@ import io.vertikv.txn.Participant;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Waiter;
 import io.vertikv.txn.WriteSize;
+import io.vertikv.txn.action.TransactionRecord;
 import io.vertikv.txn.lease.RetentionLeases;
 import io.vertikv.txn.region.KeyOutsideRegion;
 import io.vertikv.txn.region.RegionBounds;
@@ -46,6 +47,7 @@ public final class LoopDuties implements LeaderDuties {
   private final RecentDeletes deletes = new RecentDeletes();
   /** Null: the operation does not wait for anybody. */
   private Waiter waiter;
+  private boolean commits;
   private long readTs;
   private long issuedTs;
 
@@ -67,6 +69,7 @@ public final class LoopDuties implements LeaderDuties {
 
   void beginOperation() {
     waiter = null;
+    commits = false;
     if (!remembered.isEmpty()) remembered.clear();
   }
 
@@ -150,18 +153,25 @@ public final class LoopDuties implements LeaderDuties {
   }
 
   @Override
-  public void requireFit(WriteSize commit) {
-    RegionFailure refusal = entryLimit.refusalOf(commit);
+  public void requireFit(WriteSize commit, List<KeyRange> cleared) {
+    WriteSize size = commit;
+    for (KeyRange range : cleared)
+      for (byte[] record : state.endedIn(range)) size = size.withRow(record.length + TransactionRecord.ENDED_BYTES_MAX);
+    RegionFailure refusal = entryLimit.refusalOf(size);
     if (refusal != null) throw new WorkMemory.Lacking(refusal);
   }
 
   @Override
   public void commitsRecord(byte[] key, int largestValueBytes) {
+    commits = true;
     if (largestValueBytes < CopyingEntry.VALUE_BYTES_MIN || !supports.test(Feature.COPIED_VALUES)) return;
     byte[] record = rows.row(key).value;
     if (record.length <= CopyingEntry.RECORD_BYTES_MAX && !rows.isWrittenInOpenBatch(key))
       run.batch().committedRecords.add(new OverlayCursor.Entry(key, record));
   }
+
+  /** True if the operation commits a prepared transaction. */
+  public boolean commits() { return commits; }
 
   @Override
   public void writeAsOf(long commitTs) { run.writeAsOf(commitTs); }
