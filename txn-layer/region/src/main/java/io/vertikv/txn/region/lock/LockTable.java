@@ -419,11 +419,9 @@ public final class LockTable implements Participant {
 
   /** A range read that comes later waits for these units, so the commit need not note them again. */
   private void announce(List<Held> units) {
-    for (Held unit : units) {
-      if (!unit.alone()) continue;
-      taken.add(unit.key());
-      watch.written(unit.key());
-    }
+    for (Held unit : units) if (unit.alone()) taken.add(unit.key());
+    // A step that is undone and runs again must not find its own units changed.
+    if (watch.isActive()) noted.add(() -> taken.forEach(watch::written));
   }
 
   @Override

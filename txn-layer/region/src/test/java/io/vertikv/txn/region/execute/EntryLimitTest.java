@@ -14,10 +14,12 @@ import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.txn.BufferedTx.Reminder;
 import io.vertikv.txn.Cursor;
+import io.vertikv.txn.LeaderDuties;
 import io.vertikv.txn.Participant.Held;
 import io.vertikv.txn.SharedSettings;
 import io.vertikv.txn.TransactionId;
 import io.vertikv.txn.Tx;
+import io.vertikv.txn.WatchedRange;
 import io.vertikv.txn.action.Action;
 import io.vertikv.txn.action.Decision;
 import io.vertikv.txn.action.Effects;
@@ -213,6 +215,31 @@ class EntryLimitTest {
         .mapToObj(row -> new Effects.Write(bytes("k" + row), new byte[1])).toList();
 
     assertNull(storeAndCommit(new Effects(rows, List.of(), List.of(), 0)).failure);
+  }
+
+  @Test
+  void anOpenTransactionThatRunsAgainDoesNotConflictWithItsOwnWrites() {
+    run(put("b", "0"));
+    WatchedRange[] read = new WatchedRange[1];
+    run(operation(Mode.READ, null, tx -> read[0] = LeaderDuties.of(tx).participant().watch(KeyRange.ALL, () -> 1)));
+    byte[] key = newRecordKey(bytes("c"));
+    Prewrite commit = Prewrite.of(new Prewrite.Open(true, 0, List.of(read[0]), 0, List.of()),
+        TransactionRecord.idOf(key), key,
+        TransactionRecord.prepared(new byte[0], List.of(), List.of(new Held(bytes("b"), true)),
+            new Effects(writeOf(ENTRY_BYTES_MAX - 1_000), List.of(), List.of(), 0)),
+        List.of(new Prewrite.Expected(true, versionOf(bytes("b")))));
+    TestOperation large = operationOf(commit);
+
+    leader.run(operation(Mode.WRITE, null, tx -> moveReminder(tx, 20)), large);
+
+    assertNull(large.failure);
+    assertEquals(2, large.runs);
+    assertEquals(Prewrite.Verdict.PREPARED, commit.verdict());
+    run(operation(Mode.READ, null, tx -> assertFalse(LeaderDuties.of(tx).participant().isUnchanged(read[0]))));
+  }
+
+  private long versionOf(byte[] key) {
+    return (long) run(new TestOperation(Mode.READ, null, tx -> tx.version(key).commitTs())).result;
   }
 
   private static List<Effects.Write> writeOf(int valueBytes) {
