@@ -2,6 +2,7 @@ package io.vertikv.redis.datatype.large;
 
 import io.vertikv.redis.datatype.DataType;
 import io.vertikv.redis.reply.CommandError;
+import io.vertikv.redis.type.ExpiringName;
 import io.vertikv.redis.type.Header;
 import io.vertikv.redis.type.KeyEntry;
 import io.vertikv.redis.type.RedisKeys;
@@ -66,6 +67,7 @@ public final class ValueCopy {
       copyAtOnce(this::limit);
       return;
     }
+    RowCopy.checkNames(staged);
     for (OverlayCursor.Entry row : ownWrites()) put(row.key(), row.value(), staged.id());
     target.write(header.under(staged.id()));
     type.leaveCopiedGarbage(tx, target);
@@ -128,8 +130,10 @@ public final class ValueCopy {
   /** @param value null: the row is deleted */
   private void put(byte[] sourceRow, byte[] value, long generation) {
     byte[] key = RedisKeys.moved(sourceRow, source.key(), target.key(), generation);
+    long dueMillis = value == null ? 0 : type.dueMillis(value);
+    ExpiringName.check(key, dueMillis);
     if (value == null) tx.delete(key);
     else tx.put(key, value);
-    if (value != null && type.dueMillis(value) != 0) tx.remind(key, 0, type.dueMillis(value));
+    if (dueMillis != 0) tx.remind(key, 0, dueMillis);
   }
 }

@@ -14,12 +14,8 @@ import io.vertikv.redis.type.RedisKeys;
 import io.vertikv.redis.type.WriteCommand;
 import io.vertikv.store.bytes.KeyRange;
 import io.vertikv.txn.BufferedTx;
-import io.vertikv.txn.MapTx;
-import io.vertikv.txn.OverlayCursor;
-import io.vertikv.txn.StagedWrite;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -29,33 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value is copied while some of its rows wait for the garbage collection. After that collection, the copy has the same rows as its source. */
 class CopiedGarbageTest {
-  private static final long STAGED_GENERATION = -2;
-
-  /** Makes the rows of a stage at once. */
-  private static final class StagingTx extends MapTx implements StagedWrite.Rows {
-    @Override
-    public List<OverlayCursor.Entry> writtenIn(KeyRange range) { return List.of(); }
-
-    @Override
-    public StagedWrite.Done stage(StagedWrite write) {
-      StagedWrite.Builder builder = write.begin(STAGED_GENERATION, write.sources().stream().map(this::get).toList(),
-          this);
-      byte[] result = null;
-      while (result == null) result = builder.advance();
-      return new StagedWrite.Done(write, STAGED_GENERATION, result);
-    }
-
-    @Override
-    public StagedWrite.Input open(KeyRange range) {
-      Iterator<OverlayCursor.Entry> rows = BufferedTx.part(data(), range).entrySet().stream()
-          .map(row -> new OverlayCursor.Entry(row.getKey(), row.getValue())).toList().iterator();
-      return () -> rows.hasNext() ? rows.next() : null;
-    }
-
-    @Override
-    public void remind(byte[] key, long dueMillis) { remind(key, 0, dueMillis); }
-  }
-
   private final StagingTx tx = new StagingTx();
 
   private void run(Object... words) {
@@ -77,7 +46,7 @@ class CopiedGarbageTest {
     int rowsWithGarbage = rowsOf("source").size();
     if (inSteps) tx.bytesAtOnceMax(1);
     run("COPY", "source", "copy");
-    assertEquals(inSteps, Header.stored(tx, key("copy")).generation() == STAGED_GENERATION);
+    assertEquals(inSteps, Header.stored(tx, key("copy")).generation() == StagingTx.STAGED_GENERATION);
     while (!tx.reminders().isEmpty()) Sweeps.collect(tx, 100);
 
     assertNotEquals(rowsWithGarbage, rowsOf("source").size());

@@ -18,10 +18,13 @@ import io.vertikv.redis.type.list.RedisList;
 import io.vertikv.redis.type.string.RedisString;
 import io.vertikv.redis.type.zset.RedisZset;
 import io.vertikv.txn.Direction;
+import io.vertikv.txn.Tx;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ValueCopyTest {
   private final MemoryTx tx = new MemoryTx();
@@ -68,6 +71,28 @@ class ValueCopyTest {
     hash.save();
     move();
     assertEquals(-777, RedisHash.of(tx, to).get(Numbers.text(777)).toLong());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFieldWithATtlIsNotCopiedToANameThatIsTooLongForItsRemoval(boolean inSteps) {
+    StagingTx staging = new StagingTx();
+    if (inSteps) staging.bytesAtOnceMax(1);
+    RedisHash hash = RedisHash.of(staging, from);
+    hash.put(new byte[(12 << 20) - 1_000], new byte[1], staging.nowMillis() + 100);
+    hash.save();
+    staging.commit();
+    copy(staging, to);
+    assertEquals(inSteps, KeyEntry.of(staging, to).header().generation() == StagingTx.STAGED_GENERATION);
+
+    CommandError refusal = assertThrows(CommandError.class, () -> copy(staging, new Key(0, new byte[1_000])));
+
+    assertTrue(refusal.text().contains("with a TTL"), refusal::text);
+  }
+
+  private void copy(Tx in, Key target) {
+    KeyEntry source = KeyEntry.of(in, from);
+    ValueCopy.run(in, DataTypes.of(source.header()), source, KeyEntry.of(in, target));
   }
 
   @Test
