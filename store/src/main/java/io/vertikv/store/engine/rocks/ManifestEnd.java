@@ -90,10 +90,10 @@ final class ManifestEnd {
 
   /**
    * The last edit of a flush names the oldest log that is still needed, and RocksDB deletes the older ones once that edit is synced. If a
-   * needed log is gone, a synced flush is lost, and with it the durable batches of that log. A folder without any log passes, because the
-   * MANIFEST does not say whether the newest log had a batch.
+   * needed log is gone, a synced flush is lost, and with it the durable batches of that log. The MANIFEST does not say whether a log had
+   * a batch, so a folder without any log is judged by the {@link NeededLog}.
    */
-  private static void requireLogs(Path manifest, LogFragments edits, boolean areAll) {
+  private static void requireLogs(Path manifest, LogFragments edits, boolean areAll) throws IOException {
     OptionalLong named = edits.soundRecords().stream().flatMapToLong(edit -> field(edit, OLDEST_LOG_TAG)).max();
     if (named.isEmpty() && !areAll) return;
     // A start names a number that no log has. It makes its log before its MANIFEST, and all files share one counter.
@@ -102,6 +102,13 @@ final class ManifestEnd {
     if (oldest > needed) {
       throw new EngineFailure(EngineFailure.Kind.CORRUPTION,
           manifest + " has lost a synced flush, after which the logs before number " + oldest + " were deleted", null);
+    }
+    OptionalLong noted = NeededLog.of(manifest.getParent());
+    if (noted.isEmpty() || noted.getAsLong() < named.orElse(0)) return;
+    Path log = RocksLog.path(manifest.getParent(), noted.getAsLong());
+    if (Files.notExists(log)) {
+      throw new EngineFailure(EngineFailure.Kind.CORRUPTION,
+          log + " is missing: it is RocksDB's write-ahead log, and has synced writes that no other file has", null);
     }
   }
 

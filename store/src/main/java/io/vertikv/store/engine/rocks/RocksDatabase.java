@@ -24,6 +24,7 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 
 /**
  * One opening of the database, with everything that holds its handles. Its user stands in the engine's {@link Gate}.
@@ -54,6 +55,7 @@ final class RocksDatabase {
   private final LongSupplier freeBytes;
   private final RocksFamilies handles;
   private final RocksTuning tuning;
+  private final NeededLog neededLog;
   final RunTables runs;
   /** Runs are ingested under the read lock. The write lock is for code that lists tables, and then drops or compacts them. */
   private final ReadWriteLock tableSet = new ReentrantReadWriteLock();
@@ -72,6 +74,7 @@ final class RocksDatabase {
       catalogs.put(family, new TableCatalog(db, handle(family), folder, options.sampling()));
     mark = new ManifestMark(folder);
     mark.advance();
+    neededLog = new NeededLog(folder);
     ingestion = new RocksIngestion(db, this::flush, mark);
     runs = new RunTables(db, families, options, folder, freeBytes, tableSet.readLock());
     blobFiles = new BlobFiles(db, folder);
@@ -103,6 +106,16 @@ final class RocksDatabase {
     pacer.compacting(!reclaimer.picks() && damagedAtTop.isEmpty());
     pacer.look(db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"));
     return properties.read(pacer, catalogs.values().stream().map(TableCatalog::known).toList());
+  }
+
+  void write(WriteBatch batch, boolean durably) throws RocksDBException {
+    if (!durably) {
+      db.write(options.write(), batch);
+      return;
+    }
+    long versionBefore = properties.versionOfAll();
+    db.write(options.durable(), batch);
+    neededLog.wrote(versionBefore, properties.versionOfAll());
   }
 
   void flush() throws RocksDBException {

@@ -143,7 +143,7 @@ public final class RocksEngine implements Engine {
       long newestTable = open.catalogs.get(Family.WRITE).newestTable();
       if (durably || !isWorthDirectWrite(batch) || !DirectWrite.wrote(open.db, options.write(), batch)) {
         try (WriteBatch serialized = new WriteBatch(batch.serialized())) {
-          open.db.write(durably ? options.durable() : options.write(), serialized);
+          open.write(serialized, durably);
         }
       }
       open.properties.wrote(batch.count());

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import org.rocksdb.WALRecoveryMode;
 
@@ -49,6 +50,13 @@ final class RocksLog {
   static OptionalLong oldestNumber(Path folder) {
     return files(folder).stream().mapToLong(RocksLog::number).min();
   }
+
+  /** Empty if no log of the folder has a byte. */
+  static OptionalLong newestWrittenNumber(Path folder) {
+    return files(folder).stream().filter(log -> log.length() > 0).mapToLong(RocksLog::number).max();
+  }
+
+  static Path path(Path folder, long number) { return folder.resolve(String.format(Locale.ROOT, "%06d.log", number)); }
 
   /** The oldest first. */
   private static List<File> files(Path folder) {
