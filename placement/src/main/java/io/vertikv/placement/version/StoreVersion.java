@@ -1,5 +1,6 @@
 package io.vertikv.placement.version;
 
+import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.store.bytes.MalformedBytes;
 import io.vertikv.store.loop.Loop;
 import io.vertikv.store.rpc.RequestDispatcher;
@@ -8,8 +9,10 @@ import io.vertikv.store.rpc.Transport;
 import io.vertikv.store.version.ClusterVersion;
 import io.vertikv.store.version.Feature;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +38,7 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
   private final Loop loop;
   private final Transport transport;
   private final StoreRequests requests;
+  private Supplier<Optional<ClusterState>> ledRecord = Optional::empty;
   private volatile int ready;
   private boolean writing;
 
@@ -47,6 +51,11 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
     this.loop = loop;
     this.transport = transport;
     requests = StoreRequests.within(ANSWER_NANOS, loop, transport);
+  }
+
+  /** Before the start. The record is empty while the placement group is not led here. */
+  public void answerAsLeaderFrom(Supplier<Optional<ClusterState>> record) {
+    ledRecord = record;
   }
 
   ClusterVersion cluster() { return cluster; }
@@ -67,22 +76,35 @@ public final class StoreVersion implements RequestDispatcher.RequestHandler {
   public void connected(long store) {
     if (cluster.known() < Feature.FLOOR) reach(new VersionPoint(ClusterVersion.ABOVE_FLOOR, Feature.OLDEST), _ -> {});
     if (cluster.known() != Feature.FLOOR) return;
-    askPeer(store, point -> { if (point.ready() < Feature.FLOOR) cluster.notePeerBelowFloor(); });
+    ask(store, START, point -> { if (point.ready() < Feature.FLOOR) cluster.notePeerBelowFloor(); });
   }
 
-  /** @param done hears how far that store is, if it answers */
-  void askPeer(long store, Consumer<VersionPoint> done) {
-    requests.ask(store, START.request(), VersionPoint::ofAnswer).start(done,
+  /** @param done hears that store's {@link #asLeader}, if it answers */
+  void askLeader(long store, Consumer<VersionPoint> done) {
+    ask(store, VersionPoint.NONE, done);
+  }
+
+  /** {@link VersionPoint#NONE} unless the placement group is led here. A leader that has just joined has not saved the record's version. */
+  VersionPoint asLeader() {
+    return ledRecord.get().map(record -> record.versions().cluster())
+        .map(version -> new VersionPoint(Math.max(ready, version), version)).orElse(VersionPoint.NONE);
+  }
+
+  private void ask(long store, VersionPoint wanted, Consumer<VersionPoint> done) {
+    requests.ask(store, wanted.request(), VersionPoint::ofAnswer).start(done,
         failure -> LOG.debug("store {}: {}", store, failure));
   }
 
   @Override
   public void asked(long fromStore, byte[] payload, Consumer<byte[]> answer) {
+    Consumer<VersionPoint> reply = point -> {
+      answer.accept(point.answer());
+      transport.flush();
+    };
     try {
-      reach(VersionPoint.ofRequest(payload), point -> {
-        answer.accept(point.answer());
-        transport.flush();
-      });
+      VersionPoint wanted = VersionPoint.ofRequest(payload);
+      if (wanted.equals(VersionPoint.NONE)) reply.accept(asLeader());
+      else reach(wanted, reply);
     } catch (MalformedBytes malformed) {
       LOG.warn("store {} sent a version request that cannot be decoded: {}", fromStore, malformed.getMessage());
     }

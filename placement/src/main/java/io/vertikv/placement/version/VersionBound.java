@@ -12,7 +12,7 @@ public final class VersionBound {
 
   private final long self;
   private final StoreVersion own;
-  /** What the placement leader was ready for after this store had become a member. */
+  /** What the placement leader had on record or was ready for, after this store had become a member. */
   private volatile int ofLeader = UNKNOWN;
   /** An answer counts only for the membership in which it was asked for. */
   private long lostMemberships;
@@ -22,17 +22,21 @@ public final class VersionBound {
     this.own = own;
   }
 
-  /** @param leader of the placement group; 0: unknown */
+  /** @param leader the store that is presumed to lead the placement group; 0: unknown */
   public void everySecond(boolean isMember, long leader) {
     if (!isMember) {
       ofLeader = UNKNOWN;
       lostMemberships++;
     } else if (ofLeader == UNKNOWN && leader == self) {
-      ofLeader = own.ready();
+      heard(own.asLeader());
     } else if (ofLeader == UNKNOWN && leader != 0) {
       long asked = lostMemberships;
-      own.askPeer(leader, point -> { if (asked == lostMemberships) ofLeader = point.ready(); });
+      own.askLeader(leader, point -> { if (asked == lostMemberships) heard(point); });
     }
+  }
+
+  private void heard(VersionPoint point) {
+    if (!point.equals(VersionPoint.NONE)) ofLeader = point.ready();
   }
 
   /** False also if this store cannot tell. Any thread. */

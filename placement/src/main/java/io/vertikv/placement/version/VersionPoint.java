@@ -13,10 +13,15 @@ import io.vertikv.store.rpc.RequestKind;
  * answer     version u8 = 1 | ready u16 | cluster u16                                  as it is, on its disk
  * </pre>
  *
+ * A request for {@link #NONE} asks the placement leader for a bound on the cluster's version. Its answer has the version on record, which
+ * its disk may lack. Any other store answers {@link #NONE}. Releases up to 1.1.0 answer as to any request.
+ *
  * @param ready no program that does not understand this cluster version can open the store's data
  * @param cluster the cluster version that the store knows of
  */
 record VersionPoint(int ready, int cluster) {
+  /** Below the point of every store, so a request for it changes nothing in any release. */
+  static final VersionPoint NONE = new VersionPoint(0, 0);
   private static final int VERSION = 1;
 
   boolean reaches(VersionPoint other) { return ready >= other.ready && cluster >= other.cluster; }

@@ -105,6 +105,7 @@ final class UpgradingCluster {
       program = next;
       cluster = new ClusterVersion(next, remembered);
       version = new StoreVersion(cluster, format, this, Runnable::run, replica.loop, this);
+      version.answerAsLeaderFrom(() -> leads ? Optional.of(replica.oracle.cluster()) : Optional.empty());
       bound = new VersionBound(store, version);
       upgrade = new ClusterUpgrade(replica.loop, this,
           (command, done) -> replica.oracle.commands().propose(command, done),

@@ -16,7 +16,7 @@ class VersionBoundTest {
   private static final NodeVersion OLD = new NodeVersion("1.0", Feature.FLOOR);
   private static final NodeVersion NEW = UpgradingCluster.NEW;
 
-  private final UpgradingCluster cluster = new UpgradingCluster(4, NEW);
+  private final UpgradingCluster cluster = new UpgradingCluster(5, NEW);
   private final VersionBound relay = cluster.node(4).bound;
 
   @BeforeEach
@@ -37,10 +37,14 @@ class VersionBoundTest {
     assertEquals(Feature.NEWEST, cluster.record().versions().cluster());
   }
 
+  private void forget(long store) {
+    cluster.command(new ClusterCommand.ChangeLife(store, StoreLife.REMOVING));
+    cluster.command(new ClusterCommand.ChangeLife(store, StoreLife.REMOVED));
+    cluster.command(new ClusterCommand.ForgetStore(store));
+  }
+
   private void forgetRelay() {
-    cluster.command(new ClusterCommand.ChangeLife(4, StoreLife.REMOVING));
-    cluster.command(new ClusterCommand.ChangeLife(4, StoreLife.REMOVED));
-    cluster.command(new ClusterCommand.ForgetStore(4));
+    forget(4);
     relay.everySecond(false, 1);
   }
 
@@ -69,6 +73,47 @@ class VersionBoundTest {
     assertTrue(relay.admits(NEW));
   }
 
+  /** The stores 4 and 5 join after the rise, and nobody has told them of it. */
+  private void joinAfterTheRise() {
+    forgetRelay();
+    forget(5);
+    raiseVersion();
+    for (int store = 4; store <= 5; store++) {
+      cluster.register(store);
+      assertEquals(Feature.FLOOR, cluster.node(store).format);
+    }
+  }
+
+  @Test
+  void aLeaderThatHasNotSavedTheVersionAnswersFromTheRecord() {
+    joinAfterTheRise();
+    cluster.lead(5);
+    askAsMember(5);
+    assertFalse(relay.admits(OLD));
+    assertTrue(relay.admits(NEW));
+  }
+
+  @Test
+  void aRelayThatLeadsBeforeItHasSavedTheVersionReadsTheRecord() {
+    joinAfterTheRise();
+    cluster.lead(4);
+    askAsMember(4);
+    assertFalse(relay.admits(OLD));
+    assertTrue(relay.admits(NEW));
+  }
+
+  /** An elected store is taken for the leader before it has applied the record. */
+  @Test
+  void aPresumedLeaderThatDoesNotLeadCannotTell() {
+    joinAfterTheRise();
+    for (long presumed = 4; presumed <= 5; presumed++) {
+      askAsMember(presumed);
+      assertFalse(relay.admits(OLD));
+    }
+    askAsMember(1);
+    assertTrue(relay.admits(NEW));
+  }
+
   @Test
   void aStoreThatIsNoMemberAnyMoreCannotTell() {
     askAsMember(1);
@@ -89,12 +134,14 @@ class VersionBoundTest {
     cluster.node(1).stop();
     askAsMember(1);
     assertFalse(relay.admits(OLD));
+    cluster.lead(3);
     askAsMember(3);
     assertTrue(relay.admits(OLD));
   }
 
   @Test
   void theLeaderAsksNobody() {
+    cluster.lead(4);
     relay.everySecond(true, 4);
     assertTrue(relay.admits(OLD));
   }

@@ -110,6 +110,7 @@ public final class StorePlacement {
     oracle.watch(host);
     version = new StoreVersion(ports.version(), storage.folderFormat(), storage.versions(),
         storage.workers(), loop, transport);
+    version.answerAsLeaderFrom(() -> host.overview().map(PlacementQueries::record));
     store.handle(RequestKind.CLUSTER_VERSION, version);
     versionBound = new VersionBound(ports.store(), version);
     upgrade = new ClusterUpgrade(loop, transport, oracle.commands(), version,
