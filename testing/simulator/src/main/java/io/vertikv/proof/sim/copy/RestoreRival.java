@@ -5,6 +5,7 @@ import io.vertikv.redis.replay.ReplayCommand;
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
 import io.vertikv.redis.type.WriteCommand;
+import io.vertikv.transfer.backup.RisingVersion;
 import io.vertikv.transfer.copy.ClusterLink;
 import io.vertikv.transfer.copy.CopyJob;
 import io.vertikv.transfer.copy.ReplyParts;
@@ -53,8 +54,9 @@ final class RestoreRival {
   }
 
   private void write(List<WriteCommand> first, long delayMillis, WriteCommand last) throws IOException {
-    // The restore also waits until the site serves.
+    // The restore also waits until the site serves, and until its version has risen.
     restoreState();
+    RisingVersion.await(link);
     try (ClusterLink own = new ClusterLink(process.to(target))) {
       for (WriteCommand command : first) if (!isAccepted(own, command)) return;
       world.pass(delayMillis);

@@ -42,8 +42,8 @@ import java.util.function.Consumer;
 
 /** What a server adds to the core of a node, for one incarnation: the server's commands, and the standby's real watch and orders. */
 final class SiteNode implements SimFront.Shell, RedisReplication {
-  /** A simulated node answers no questions about placement, like one of an early release; and it opens no sockets. */
-  private static final List<String> LEFT_OUT = List.of("PLACEMENT", "MIGRATE");
+  /** A simulated node opens no sockets. */
+  private static final String LEFT_OUT = "MIGRATE";
 
   /** With these, a node works on two units of a job at a time. */
   private static final int PROCESSORS = 2;
@@ -115,13 +115,13 @@ final class SiteNode implements SimFront.Shell, RedisReplication {
 
   @Override
   public List<CommandSpec> commands(Databases databases) {
-    return ServerCommands.table(databases).stream().filter(command -> !LEFT_OUT.contains(command.name())).toList();
+    return ServerCommands.table(databases).stream().filter(command -> !command.name().equals(LEFT_OUT)).toList();
   }
 
   @Override
   public Map<String, SessionCommand> sessionCommands() {
     Map<String, SessionCommand> all = new HashMap<>(AdminCommands.all(facts));
-    all.keySet().removeIf(name -> LEFT_OUT.stream().anyMatch(name::startsWith));
+    all.remove(LEFT_OUT);
     if (mutation == Mutation.JOB_SKIPS_A_RANGE) all.computeIfPresent("SNAPSHOT|SCAN-KEPT", (_, scan) -> skipping(scan));
     return all;
   }

@@ -1,7 +1,6 @@
 package io.vertikv.proof.sim.node;
 
 import io.vertikv.proof.sim.profile.SimFeature;
-import io.vertikv.redis.reply.RespReply;
 import io.vertikv.resp.admin.ServerFacts;
 import io.vertikv.resp.admin.copy.PlacementCommands;
 import io.vertikv.resp.cluster.ClusterMap;
@@ -52,7 +51,8 @@ public record SimFacts(SimStore store, String host) implements ServerFacts {
 
   @Override
   public PlacementCommands.Pages placement() {
-    return (_, _, _, then) -> then.accept(RespReply.error("ERR a simulated node has no such pages"));
+    // The commands are also built for stores without placement, which do not offer PLACEMENT.
+    return (change, page, parameters, then) -> store.placement().pages().reply(change, page, parameters, then);
   }
 
   @Override

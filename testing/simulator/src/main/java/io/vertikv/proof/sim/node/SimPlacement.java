@@ -14,6 +14,8 @@ import io.vertikv.placement.topology.RegionEntry;
 import io.vertikv.proof.sim.mutation.Mutation;
 import io.vertikv.proof.sim.profile.SimFeature;
 import io.vertikv.server.admin.ClusterAdmin;
+import io.vertikv.server.admin.PlacementAdmin;
+import io.vertikv.server.admin.PlacementPages;
 import io.vertikv.server.core.NodeCore;
 import io.vertikv.server.core.StorePlacement;
 import io.vertikv.store.bytes.Bytes;
@@ -41,7 +43,8 @@ public final class SimPlacement {
     this.cluster = cluster;
     placement = core.placement();
     host = placement.host();
-    core.placement().answerWith((text, answer) -> answer.accept(text));
+    placement.answerWith(new PlacementAdmin(host, store.id(), placement.clusterUpgrade(), core.store().host().holds(),
+        store.loop()::wallMillis, placement::sendOrders));
     admin = ClusterAdmin.serve(core);
   }
 
@@ -77,12 +80,21 @@ public final class SimPlacement {
     if (host.leads()) cluster.acts(SimFeature.PLACEMENT);
     if (host.overview().filter(overview -> !overview.record().rules().rules().isEmpty()).isPresent())
       cluster.acts(SimFeature.PLACEMENT_RULE);
-    int regions = cluster.ledger().all().size();
     host.overview().ifPresent(this::traceLayout);
-    host.overview().map(PlacementQueries::record)
-        .flatMap(record -> cluster.profile().placement().next(record.config(), record.versions().cluster(), regions,
-            cluster.isCalm()))
-        .or(this::missingRule).or(this::missingVersion).ifPresent(this::proposeSetting);
+    // A restore waits until the newest version is on record.
+    Optional<ClusterCommand> first = cluster.profile().swarm().isCopySite() ? missingVersion() : Optional.empty();
+    first.or(this::missingSetting).or(this::missingRule).or(this::missingVersionToGather)
+        .ifPresent(this::proposeSetting);
+  }
+
+  /** Whether this store leads placement, whose record has the newest version and the settings of the fault profile. */
+  public boolean hasDrawnSettings() {
+    return host.overview().isPresent() && missingVersion().isEmpty() && missingSetting().isEmpty();
+  }
+
+  private Optional<ClusterCommand> missingSetting() {
+    return host.overview().map(PlacementQueries::record).flatMap(record -> cluster.profile().placement()
+        .next(record.config(), record.versions().cluster(), cluster.ledger().all().size(), cluster.isCalm()));
   }
 
   private void traceLayout(PlacementQueries overview) {
@@ -112,10 +124,14 @@ public final class SimPlacement {
    * Without an upgrade the stores have the newest version from the start, but leaders gather only when it is on record. Many mutations
    * show only where several stores lead.
    */
-  private Optional<ClusterCommand> missingVersion() {
+  private Optional<ClusterCommand> missingVersionToGather() {
     if (!cluster.profile().placement().gathersLeaders() || cluster.programs().present()
         || cluster.mutation() != Mutation.NONE)
       return Optional.empty();
+    return missingVersion();
+  }
+
+  private Optional<ClusterCommand> missingVersion() {
     return host.overview().map(PlacementQueries::record)
         .filter(record -> record.versions().cluster() < Feature.NEWEST)
         .map(record -> new ClusterCommand.RaiseVersion(Feature.NEWEST, new TreeSet<>(record.stores().keySet())));
@@ -151,6 +167,8 @@ public final class SimPlacement {
       store.trace("an operator is told " + said, 0, 0);
     });
   }
+
+  PlacementPages pages() { return new PlacementPages(store.loop(), placement.client()); }
 
   public StoreStanding standing() { return placement.standing(); }
 

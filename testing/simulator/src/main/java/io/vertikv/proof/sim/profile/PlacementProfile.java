@@ -103,6 +103,8 @@ public final class PlacementProfile {
 
   private void set(RandomGenerator random) {
     long disconnected = 12_000 + random.nextInt(20_000);
+    // A backup leaves a default out, and the target's own value might then be above the restored DOWN_AFTER_MILLIS.
+    if (disconnected == PlacementSetting.DISCONNECTED_AFTER_MILLIS.standard()) disconnected++;
     settings.put(PlacementSetting.DISCONNECTED_AFTER_MILLIS, disconnected);
     settings.put(PlacementSetting.DOWN_AFTER_MILLIS, disconnected + 1 + random.nextInt(40_000));
     settings.put(PlacementSetting.PREPARING_MILLIS_MAX, (long) random.nextInt(60_000));

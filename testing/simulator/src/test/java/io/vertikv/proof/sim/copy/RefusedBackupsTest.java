@@ -127,6 +127,7 @@ class RefusedBackupsTest extends SitesFixture {
 
   @Test
   void anIdleArchiveWritesASetOnlyForAChangeOfUsersOrSettings() throws IOException {
+    assertTrue(world.eventually(node(site).store().placement()::hasDrawnSettings));
     BackupChain chain = chain(cluster);
     for (int round = 0; round < 4; round++) chain.increment();
     assertEquals(2, complete().size());

@@ -1,6 +1,7 @@
 package io.vertikv.proof.sim.copy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.vertikv.redis.reply.ErrorKind;
 import io.vertikv.redis.reply.RespReply;
@@ -51,6 +52,15 @@ class RefusedRestoresTest extends SitesFixture {
   void anObstacleIsFoundBeforeAnyDataIsDeleted(String request, String error, String obstacle) throws IOException {
     cluster.refuse(request, error);
     assertKeepsItsData(obstacle);
+  }
+
+  @Test
+  void disksWithoutRoomAreFoundBeforeAnyDataIsDeleted() throws IOException {
+    assertTrue(world.poll(10, () -> node(target).store().placement().overview().stream()
+        .flatMap(overview -> overview.stores().stream()).anyMatch(store -> store.report() != null)));
+    cluster.on("PLACEMENT GET STORES", () -> RespReply
+        .bulk(text(target, "PLACEMENT GET STORES").replaceAll("\"(used|available)\":\\d+", "\"$1\":0")));
+    assertKeepsItsData("the disks have room for 0");
   }
 
   @Test

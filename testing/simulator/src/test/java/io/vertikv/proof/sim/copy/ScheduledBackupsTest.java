@@ -326,8 +326,9 @@ class ScheduledBackupsTest {
     Site original = scheduledOriginal(true, NEVER, "incremental-every", "10");
     Site staging = flushedCopy(original, false);
     awaitFailure(staging, "runs on a copy");
-    assertRefused("runs on a copy", () -> command(staging).increment());
+    // Before the schedule's next try, during which a plan with the same target is taken without a check.
     assertRefused("runs on a copy", () -> schedule(staging, NEVER, 1, "incremental-every", "10"));
+    assertRefused("runs on a copy", () -> command(staging).increment());
     assertEquals("original", restoredValue());
   }
 
