@@ -16,13 +16,13 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /** A cluster without faults and clients, whose placement has drawn settings. Those of a {@link QuietCluster} are a server's. */
-final class DrawnCluster implements AutoCloseable {
+public final class DrawnCluster implements AutoCloseable {
   private static final int ROUNDS_MAX = 500;
 
   private final SimCluster cluster;
 
   /** With the first seed whose profile is wanted. */
-  DrawnCluster(EnumSet<SimFeature> features, Predicate<FaultProfile> wanted) {
+  public DrawnCluster(EnumSet<SimFeature> features, Predicate<FaultProfile> wanted) {
     SimPlan plan = LongStream.iterate(1, seed -> seed + 1)
         .mapToObj(seed -> new SimPlan(seed, SimPlan.STEPS, Mutation.NONE, false, false, features,
             EnumSet.complementOf(features)))
@@ -32,10 +32,10 @@ final class DrawnCluster implements AutoCloseable {
     cluster = new SimCluster(random, time, new SimTrace(time, true), Mutation.NONE, plan.profile());
   }
 
-  SimCluster cluster() { return cluster; }
+  public SimCluster cluster() { return cluster; }
 
   /** Runs the action before each of placement's rounds. */
-  void repeatUntil(BooleanSupplier done, Runnable action) {
+  public void repeatUntil(BooleanSupplier done, Runnable action) {
     for (int round = 0; !done.getAsBoolean(); round++) {
       assertTrue(round < ROUNDS_MAX, "the state is not reached");
       action.run();
@@ -44,7 +44,7 @@ final class DrawnCluster implements AutoCloseable {
     }
   }
 
-  void step() { if (cluster.time().step()) cluster.look(); }
+  public void step() { if (cluster.time().step()) cluster.look(); }
 
   @Override
   public void close() { cluster.nodes().stream().filter(SimNode::up).forEach(node -> node.store().close()); }

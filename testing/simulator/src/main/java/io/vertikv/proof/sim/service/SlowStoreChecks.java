@@ -3,14 +3,20 @@ package io.vertikv.proof.sim.service;
 import static io.vertikv.proof.sim.kernel.SimViolation.check;
 import static io.vertikv.proof.sim.profile.FaultProfile.ROUND_NANOS;
 
+import io.vertikv.placement.cluster.ClusterState;
 import io.vertikv.proof.sim.fault.Sickness;
 import io.vertikv.proof.sim.kernel.SimScheduler;
 import io.vertikv.proof.sim.node.SimCluster;
 import io.vertikv.proof.sim.node.SimNode;
+import io.vertikv.proof.sim.node.SimReplica;
 import io.vertikv.proof.sim.node.SimStore;
 import io.vertikv.proof.sim.profile.SimFeature;
+import io.vertikv.raft.quorum.PeerSet;
+import io.vertikv.store.group.RaftGroup;
 import io.vertikv.store.health.SlowScore;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A store that is stalled, slower than the others or far from them loses its leaders and gets some back later; among equally slow stores none does. */
 final class SlowStoreChecks {
@@ -88,10 +94,11 @@ final class SlowStoreChecks {
     });
   }
 
-  /** Most regions are led elsewhere, the delay far exceeds that of other links, and no rule or other sickness keeps the group there. */
+  /** Most regions are led elsewhere, the delay far exceeds that of other links, and no rule, drain or other sickness keeps the group there. */
   private boolean isClearlyFar(Sickness sickness) {
     long usualNanos = cluster.profile().healedDelayMicros() * SimScheduler.MICRO;
     return 2 * led(sickness.node()) <= cluster.ledger().all().size() && canBeRelieved(sickness)
+        && hasSuccessor(sickness.node().store().replicas().oracle().group())
         && sickness.delayNanos() >= Math.max(FAR_NANOS, FAR_TIMES_USUAL * usualNanos);
   }
 
@@ -100,7 +107,7 @@ final class SlowStoreChecks {
     int rounds = sickness.kind() == SimFeature.STOPPED_NODES ? ROUNDS_TO_RELIEVE_STOPPED : ROUNDS_TO_RELIEVE;
     long endNanos = watch.now() + (rounds - ServiceWatch.ROUNDS_TO_SERVE) * ROUND_NANOS;
     watch.until(() -> {
-      if (!canBeRelieved(sickness)) return true;
+      if (!canBeRelieved(sickness) || !ledGroups(node).allMatch(this::hasSuccessor)) return true;
       if (isSlow(node) && !node.leadsAnything()) relieved = node;
       check(watch.now() < endNanos, "after %s rounds of %s, it has the slow score %s and leads %s regions%s",
           rounds, sickness, node.store().health().slowScore(), led(node),
@@ -115,6 +122,20 @@ final class SlowStoreChecks {
     return majorities.existWithout(sickness.node()) && cluster.rule().filter(rule -> rule.leader() != null).isEmpty()
         && cluster.living().stream().noneMatch(other -> other != sickness.node() && isSlow(other))
         && (sickness.kind() != SimFeature.DEGRADED_DISKS || regions.haveVoterOn(sickness.node()));
+  }
+
+  /**
+   * Whether another voter of this leader's group is on a store that placement may give leaders. While {@code replica-repair} is paused, all
+   * others may stay on stores that are drained or leaving.
+   */
+  private boolean hasSuccessor(RaftGroup leader) {
+    ClusterState record = cluster.living().stream().filter(SimNode::leadsPlacement)
+        .map(node -> node.store().replicas().oracle().oracle().cluster()).findFirst().orElse(null);
+    if (record == null) return true;
+    PeerSet others = leader.membership().voters().minus(leader.peer());
+    return IntStream.range(0, others.size())
+        .mapToObj(i -> record.stores().get(leader.addresses().storeOf(others.at(i))))
+        .anyMatch(store -> store == null || store.life().stays() && !store.draining());
   }
 
   /** It takes minutes of placement's time, so few runs wait for it. */
@@ -148,6 +169,10 @@ final class SlowStoreChecks {
   private static boolean isSlow(SimNode node) { return node.store().health().pace().slow(); }
 
   private static long led(SimNode node) {
-    return node.store().replicas().all().stream().filter(replica -> replica.group().leads()).count();
+    return ledGroups(node).count();
+  }
+
+  private static Stream<RaftGroup> ledGroups(SimNode node) {
+    return node.store().replicas().all().stream().map(SimReplica::group).filter(RaftGroup::leads);
   }
 }
