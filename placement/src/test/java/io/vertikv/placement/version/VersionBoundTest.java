@@ -73,7 +73,7 @@ class VersionBoundTest {
     assertTrue(relay.admits(NEW));
   }
 
-  /** The stores 4 and 5 join after the rise, and nobody has told them of it. */
+  /** The stores 4 and 5 join after the rise, and placement has not told them the version. */
   private void joinAfterTheRise() {
     forgetRelay();
     forget(5);

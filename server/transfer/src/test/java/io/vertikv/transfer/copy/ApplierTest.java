@@ -199,7 +199,7 @@ class ApplierTest {
 
   @Test
   void aFlushThatHasMetTheCheckpointOfAnotherClientIsNotTakenForDone() throws IOException {
-    // The other client has removed its checkpoint again when the applier looks.
+    // When the applier looks, the second client has removed its checkpoint again.
     cluster.on("REPLAY name ", "+QUEUED")
         .on("EXEC", List.of("-CHECKPOINT it is another one", "-ERR not run", "-ERR not run"));
     try (Applier applier = applier()) {

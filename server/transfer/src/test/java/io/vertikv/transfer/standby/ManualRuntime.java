@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 
 /** Time passes only in pauses, and a thread runs when it is joined. For one thread. */
 final class ManualRuntime implements CopyRuntime {
-  /** The other end of {@link #connect}. */
+  /** What {@link #connect} opens links to. */
   @FunctionalInterface
   interface Network {
     RespLink open(RedisServer server) throws IOException;
