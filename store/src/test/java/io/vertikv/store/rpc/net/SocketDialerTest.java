@@ -36,7 +36,9 @@ class SocketDialerTest {
           new Dialer.Attempt() {
             @Override
             public LinkConnection.Events opened(
-                LinkConnection connection) { throw new AssertionError("the port has no listener"); }
+                LinkConnection connection) {
+              throw new AssertionError("the port has no listener");
+            }
 
             @Override
             public void failed(String reason) { failure.complete(reason); }
